@@ -966,7 +966,8 @@ paths:
       summary: Create or change a queue
       description: |
         A new queue starts at the earliest records, reads only committed ones, honours delays, backs off after failures and
-        keeps dead records. The caller must be allowed to read its topics, and to write to its dead-letter topic.
+        keeps dead records. The caller must be allowed to read its topics, and to write to its dead-letter topic. If a deleted queue
+        of this name has taken jobs from one of the topics, the request must set `share.auto.offset.reset`.
       parameters:
         - {name: force, in: query, description: Also remove topics that have unfinished or dead jobs, schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueSpec'}}}}
@@ -1020,7 +1021,7 @@ paths:
       description: |
         A page can be short or empty. The list ends with the page that has no `nextPageToken`.
       parameters:
-        - {name: state, in: query, description: "The state of the records. By default ready, or with a key all of these", schema: {type: string, enum: [ready, locked, delayed, dying, dead]}}
+        - {name: state, in: query, description: "The state of the records. By default ready, with a reason dead, and with a key all of these. The delayed ones are scheduled before their first attempt; retrying ones wait for another", schema: {type: string, enum: [ready, locked, delayed, dying, dead, scheduled, retrying]}}
         - {name: key, in: query, description: Only the records with this key, schema: {type: string, maxLength: 4096}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/PageToken'}
@@ -1030,6 +1031,7 @@ paths:
         - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
         - {$ref: '#/components/parameters/ReaderVersion'}
+        - {name: reason, in: query, description: "Only the records with this text in the reason of their last failure, in any case", schema: {type: string, maxLength: 256}}
       responses:
         '200': {description: "A page of records", content: {application/json: {schema: {$ref: '#/components/schemas/QueueRecordPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1117,6 +1119,8 @@ paths:
       x-right: read group, inside
       tags: [Queues]
       summary: List the schedules of a queue
+      parameters:
+        - {$ref: '#/components/parameters/PageToken'}
       responses:
         '200': {description: The schedules, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleList'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -4189,6 +4193,7 @@ components:
         partition: {type: integer, format: int32}
         startOffset: {type: integer, format: int64, description: "The lowest offset that is neither done nor dead"}
         lag: {type: integer, format: int64, description: "The records from there on that are neither done nor dead"}
+        horizon: {type: integer, format: int64, description: "Before this offset, the queue may no longer know how and when a job has ended"}
     QueuePage:
       type: object
       required: [items, total]
@@ -4314,17 +4319,18 @@ components:
         includeCancelled: {type: boolean, description: "A resend also takes records that were cancelled"}
         dueSince: {type: string, description: "Only those that are due at or after this time, in RFC 3339 or such as -1h. A record without a delay or schedule is due at its timestamp"}
         dueBefore: {type: string, description: "Only those that are due before this time"}
-        finishedSince: {type: string, description: "Only those that were accepted or removed since this time, which should be a whole minute"}
+        finishedSince: {type: string, description: "Only those that were accepted or removed since this time: a whole minute, or a time ago, which is rounded down"}
         finishedBefore: {type: string, description: "The end of that period"}
+        reason: {type: string, maxLength: 256, description: "Only those with this text in the reason of their last failure, in any case. Without a state, the dead ones"}
       example: {all: true}
     JobStatus:
       type: object
       required: [state]
       properties:
-        state: {type: string, description: "ready, delayed, locked, dying, dead, done, cancelled, discarded, skipped, expired, or finished if the queue does not know how it has ended"}
+        state: {type: string, description: "ready, delayed, locked, dying, dead, done, excluded (by the filter of a push), cancelled, discarded, skipped, expired, or finished if the queue does not know how it has ended"}
         deliveryCount: {type: integer, format: int32, description: "Absent if it is not known"}
         reason: {type: string, description: "Why the last delivery failed"}
-        time: {type: string, format: date-time, description: "When its lock or delay ends, or when it entered another state"}
+        time: {type: string, format: date-time, description: "When its lock or delay ends, when it entered another state, or the minute in which it has ended"}
     PushAttempt:
       type: object
       required: [time, deliveryCount, durationMs]
@@ -4349,6 +4355,7 @@ components:
         since: {type: string, description: "In RFC 3339. The times after it fire. Defaults to now. A schedule that has begun keeps its start"}
         paused: {type: boolean, description: "Without it, a schedule stays paused or running"}
         missed: {type: string, description: "Which of the times of an outage get a record: all (default) or latest"}
+        overlap: {type: string, description: "allow (default), or skip to skip a time while the last job is unfinished"}
         topic: {type: string, description: "Required if the queue has several"}
         key: {type: string}
         value: {description: A string or other JSON}
@@ -4358,7 +4365,7 @@ components:
       type: object
       properties:
         paused: {type: boolean, description: "The times of a pause are skipped"}
-        rewindTo: {type: string, description: "A past time in RFC 3339. The times after it fire again"}
+        rewindTo: {type: string, description: "A past time in RFC 3339. The times of the present expression after it fire again"}
       example: {paused: true}
     ScheduleInfo:
       type: object
@@ -4369,12 +4376,13 @@ components:
         lastTime: {type: string, format: date-time, description: "The due time of its last record"}
         nextTime: {type: string, format: date-time}
         error: {type: string, description: "Why it cannot produce the next record. It keeps trying"}
-        rewindLimit: {type: string, format: date-time, description: "Its start, or the time before which it has forgotten its pauses and expressions"}
+        rewindLimit: {type: string, format: date-time, description: "Its start"}
     ScheduleList:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ScheduleInfo'}, description: "Sorted by name"}
+        nextPageToken: {type: string, description: "Present if there are more. A page has up to 1,000"}
     RecordCount:
       type: object
       required: [records]
@@ -4405,6 +4413,8 @@ components:
         secret: {type: string, description: "One that the endpoint already has: whsec_ and Base64. It is never shown"}
         headers: {$ref: '#/components/schemas/StringValues'}
         where: {type: string, description: "Post only the records that match this condition of searches. Empty for all"}
+        disableAfterMs: {type: integer, format: int64, minimum: 0, description: "The time without a success after which the push is disabled and stops holding its topics. Defaults to five days; 0 for never"}
+        headerPrefix: {type: string, maxLength: 50, description: "Of the headers with the id, timestamp and signature. Defaults to webhook; svix suits receivers of Svix"}
       example: {url: 'https://hooks.example.com/mail'}
     Push:
       type: object
@@ -4415,7 +4425,10 @@ components:
         timeoutMs: {type: integer, format: int32}
         body: {type: string}
         secret: {type: string, description: "Only in the response that creates it"}
-        state: {type: string, description: "active, probing (the endpoint keeps failing), failing (it rejects all records), throttled (it has asked for a pause) or stopped"}
+        state: {type: string, description: "active, probing (the endpoint keeps failing), failing (it rejects all records), throttled (it has asked for a pause), stopped, or disabled (it has had no success for too long)"}
+        failingSince: {type: string, format: date-time, description: "The first failure after the last success"}
+        disableAfterMs: {type: integer, format: int64}
+        headerPrefix: {type: string}
         throttledUntil: {type: string, format: date-time}
         headerNames: {type: array, items: {type: string}}
         where: {type: string}

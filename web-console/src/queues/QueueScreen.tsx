@@ -32,7 +32,7 @@ export function QueueScreen() {
   const call: Call<Queue> = (fetch) => api.GET('/api/v1/queues/{queue}', { params, fetch });
   const query = useApiQuery(['queue', name], call, { everyMs: 1_000 });
   const pause = useApiMutation<Queue>();
-  const paused = query.data?.paused;
+  const paused = query.data?.paused || query.data?.push?.state === 'disabled';
   const toggle = () =>
     pause.mutate((fetch) =>
       api.PUT('/api/v1/queues/{queue}', { params, body: { configs: { 'queue.paused': !paused } }, fetch }),

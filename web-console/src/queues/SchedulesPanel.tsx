@@ -26,6 +26,11 @@ export function SchedulesPanel({ queue }: { queue: string }) {
           </Fragment>
         ))}
       </dl>
+      {data.nextPageToken && (
+        <p>
+          The queue has more schedules. <code>jofka schedule list</code> shows all.
+        </p>
+      )}
     </Panel>
   );
 }

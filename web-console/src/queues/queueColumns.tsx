@@ -8,6 +8,9 @@ import { Pill, type Tone } from '../ui/Pill';
 type Queue = Schema['QueueInfo'];
 
 function stateOf({ paused, blocked, push }: Queue): [Tone, string] {
+  if (push?.state === 'disabled') {
+    return ['down', 'Push disabled'];
+  }
   if (paused) {
     return ['neutral', 'Paused'];
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects records of a queue: all dead ones, those listed, or those with a state, key or due time.
+ * Selects records of a queue: all dead ones, those listed, or those with a state, key, reason or due time.
  *
  * @param state {@code ready}, {@code delayed} ({@code scheduled} or {@code retrying}), {@code dying}, {@code dead}, {@code done}, or {@code "resent"} for those
  *     that were done and wait again
@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param dueBefore the end of that period, which is not included
  * @param finishedSince selects by the minute in which records were accepted or removed
  * @param finishedBefore the end of that period
+ * @param reason a text in the reason of the last failure, in any case. Without a state, it selects dead records
  */
 public record DeadRecords(
         @Nullable Boolean all,
@@ -26,7 +27,33 @@ public record DeadRecords(
         @RejectsNull @Nullable String dueSince,
         @RejectsNull @Nullable String dueBefore,
         @RejectsNull @Nullable String finishedSince,
-        @RejectsNull @Nullable String finishedBefore) {
+        @RejectsNull @Nullable String finishedBefore,
+        @RejectsNull @Nullable String reason) {
+    public DeadRecords(
+            @Nullable Boolean all,
+            @Nullable List<RecordAddress> records,
+            @Nullable String state,
+            @Nullable String key,
+            @Nullable Boolean resend,
+            @Nullable Boolean includeCancelled,
+            @Nullable String dueSince,
+            @Nullable String dueBefore,
+            @Nullable String finishedSince,
+            @Nullable String finishedBefore) {
+        this(
+                all,
+                records,
+                state,
+                key,
+                resend,
+                includeCancelled,
+                dueSince,
+                dueBefore,
+                finishedSince,
+                finishedBefore,
+                null);
+    }
+
     public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
         this(all, records, null, null, null, null, null, null, null, null);
     }
@@ -42,11 +69,38 @@ public record DeadRecords(
     /** Narrows the selection to the records whose due time is in a period. */
     public DeadRecords due(@Nullable String since, @Nullable String before) {
         return new DeadRecords(
-                all, records, state, key, resend, includeCancelled, since, before, finishedSince, finishedBefore);
+                all,
+                records,
+                state,
+                key,
+                resend,
+                includeCancelled,
+                since,
+                before,
+                finishedSince,
+                finishedBefore,
+                reason);
+    }
+
+    /** Narrows the selection to the records whose last failure has this text in its reason. */
+    public DeadRecords failedWith(@Nullable String text) {
+        return new DeadRecords(
+                all,
+                records,
+                state,
+                key,
+                resend,
+                includeCancelled,
+                dueSince,
+                dueBefore,
+                finishedSince,
+                finishedBefore,
+                text);
     }
 
     /** Narrows the selection to the records that were accepted or removed in a period. */
     public DeadRecords finished(String since, @Nullable String before) {
-        return new DeadRecords(all, records, state, key, resend, includeCancelled, dueSince, dueBefore, since, before);
+        return new DeadRecords(
+                all, records, state, key, resend, includeCancelled, dueSince, dueBefore, since, before, reason);
     }
 }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param secret one that the endpoint already has, as {@code whsec_} and Base64
  * @param headers all that each request gets in addition
  * @param where a condition as in searches; empty to post all records
+ * @param disableAfterMs the time without a success after which the push is disabled; 0 for never
+ * @param headerPrefix of the three headers of the signature: {@code webhook}, or such as {@code svix}
  */
 public record PushSpec(
         @Nullable String url,
@@ -21,7 +23,21 @@ public record PushSpec(
         @Nullable Boolean rotateSecret,
         @Nullable String secret,
         @Nullable Map<String, String> headers,
-        @Nullable String where) {
+        @Nullable String where,
+        @Nullable Long disableAfterMs,
+        @Nullable String headerPrefix) {
+    public PushSpec(
+            @Nullable String url,
+            @Nullable Integer concurrency,
+            @Nullable Integer timeoutMs,
+            @Nullable String body,
+            @Nullable Boolean rotateSecret,
+            @Nullable String secret,
+            @Nullable Map<String, String> headers,
+            @Nullable String where) {
+        this(url, concurrency, timeoutMs, body, rotateSecret, secret, headers, where, null, null);
+    }
+
     public PushSpec(
             @Nullable String url,
             @Nullable Integer concurrency,

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The schedules of a queue that write to one topic, as a cut has them.
  *
- * @param definitions opaque, with their earlier expressions and pauses; only for callers who may read the queue
+ * @param definitions opaque; only for callers who may read the queue
  */
 public record SavedSchedules(
         String topic,

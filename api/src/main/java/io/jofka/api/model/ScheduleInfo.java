@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastTime the due time of its last record
  * @param error why it cannot produce the next one
- * @param rewindLimit its start, or the time before which it has forgotten its pauses and expressions
+ * @param rewindLimit its start
  */
 public record ScheduleInfo(
         String name,

@@ -1,6 +1,12 @@
 package io.jofka.api.model;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The schedules of a queue, sorted by name. */
-public record ScheduleList(List<ScheduleInfo> items) {}
+/** A page of the schedules of a queue, sorted by name. */
+public record ScheduleList(
+        List<ScheduleInfo> items, @Nullable String nextPageToken) {
+    public ScheduleList(List<ScheduleInfo> items) {
+        this(items, null);
+    }
+}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param value text, or other JSON as maps and lists
  * @param since in RFC 3339: the times after it fire; now by default. A schedule that has begun keeps its start
  * @param paused without it, a schedule stays paused or running
+ * @param overlap {@code allow} by default, or {@code skip} to skip a time while the last job is unfinished
  */
 public record ScheduleSpec(
         String cron,
@@ -23,7 +24,21 @@ public record ScheduleSpec(
         @Nullable Object value,
         @Nullable Map<String, String> headers,
         @Nullable String since,
-        @Nullable Boolean paused) {
+        @Nullable Boolean paused,
+        @Nullable String overlap) {
+    public ScheduleSpec(
+            String cron,
+            @Nullable String timeZone,
+            @Nullable String missed,
+            @Nullable String topic,
+            @Nullable String key,
+            @Nullable Object value,
+            @Nullable Map<String, String> headers,
+            @Nullable String since,
+            @Nullable Boolean paused) {
+        this(cron, timeZone, missed, topic, key, value, headers, since, paused, null);
+    }
+
     public static ScheduleSpec of(String cron, String timeZone, Object value) {
         return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null, null);
     }

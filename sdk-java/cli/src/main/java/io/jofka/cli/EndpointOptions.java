@@ -3,6 +3,7 @@ package io.jofka.cli;
 import io.jofka.api.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,21 @@ final class EndpointOptions {
             description = "Post only the records that match, as in search; '' for all.")
     @Nullable
     String where;
+
+    @Option(
+            names = "--header-prefix",
+            paramLabel = "TEXT",
+            description = "Of the headers of the signature, such as svix; default: webhook.")
+    @Nullable
+    String headerPrefix;
+
+    @Option(
+            names = "--disable-after",
+            paramLabel = "SECONDS",
+            converter = Seconds.class,
+            description = "Time without a success after which the push is disabled, or 0 for never; default: 5d.")
+    @Nullable
+    Duration disableAfter;
 
     @Option(
             names = "--secret-file",

@@ -41,6 +41,12 @@ final class JobSelection {
     private @Nullable String key;
 
     @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "All with this text in the reason of their last failure; without --state, the dead ones.")
+    private @Nullable String reason;
+
+    @Option(
             names = "--due-since",
             paramLabel = "TIME",
             description = "All that were produced, or whose delay ends, at or after " + Times.EXAMPLES + ".")
@@ -54,11 +60,16 @@ final class JobSelection {
                 Stream.of(
                                         isAll,
                                         !listed.isEmpty(),
-                                        state != null || key != null || dueSince != null || dueBefore != null)
+                                        state != null
+                                                || key != null
+                                                || reason != null
+                                                || dueSince != null
+                                                || dueBefore != null)
                                 .filter(given -> given)
                                 .count()
                         != 1,
-                "name either --all or records as " + RECORD + ", or select them with --state, --key or --due-since");
+                "name either --all or records as " + RECORD
+                        + ", or select them with --state, --key, --reason or --due-since");
         return new DeadRecords(
                 isAll ? Boolean.TRUE : null,
                 listed.isEmpty()
@@ -71,7 +82,8 @@ final class JobSelection {
                 dueSince == null ? null : Times.normalized(dueSince),
                 dueBefore == null ? null : Times.normalized(dueBefore),
                 null,
-                null);
+                null,
+                reason);
     }
 
     static RecordAddress address(String text) {

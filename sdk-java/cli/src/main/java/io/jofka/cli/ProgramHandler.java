@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.model.FailureReason;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Job;
 import io.jofka.sdk.error.JofkaException;
@@ -86,9 +87,7 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
     }
 
     private void run(Job<byte[], byte[]> job, ConsumerRecord<byte[], byte[]> record) {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.INHERIT);
         builder.environment()
                 .putAll(Map.of(
                         "JOFKA_TOPIC", record.topic(),
@@ -138,14 +137,16 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
     }
 
     private void await(Process process, Job<byte[], byte[]> job) {
+        ErrorOutput errors = new ErrorOutput(process);
         try {
             int exit = process.waitFor();
+            String reason = FailureReason.of("The program exited with " + exit + ".", errors.awaitEnd());
             if (exit == REJECTS) {
-                job.reject("The program exited with " + exit + ".");
+                job.reject(reason);
             } else if (exit != 0 && !interruption.pause(Duration.ofSeconds(SIGNALLED.contains(exit) ? 1 : 0))) {
                 job.giveBack();
             } else if (exit != 0) {
-                job.release("The program exited with " + exit + ".");
+                job.release(reason);
             }
         } catch (InterruptedException stopped) {
             terminate(process);

@@ -158,11 +158,15 @@ final class QueueCommands {
             @Option(
                             names = "--state",
                             paramLabel = "STATE",
-                            description = "ready, locked, delayed, dying or dead; default: ready, or all with --key.")
+                            description =
+                                    "ready, locked, delayed (scheduled or retrying), dying or dead; default: ready, dead with --reason, or all with --key.")
                     @Nullable
                     String state,
             @Option(names = "--key", paramLabel = "TEXT", description = "Only those with this key.") @Nullable
                     String key,
+            @Option(names = "--reason", paramLabel = "TEXT", description = "Only those with this text in their reason.")
+                    @Nullable
+                    String text,
             @Option(
                             names = "--max",
                             paramLabel = "N",
@@ -170,7 +174,7 @@ final class QueueCommands {
                             description = "At most so many records; default: 20.")
                     int max) {
         Usage.rejectIf(max < 1, "--max must be at least 1");
-        List<QueueRecord> records = queues().peek(queue, state, key, Math.clamp(max + 1L, 1, Integer.MAX_VALUE));
+        List<QueueRecord> records = queues().peek(queue, state, key, text, Math.clamp(max + 1L, 1, Integer.MAX_VALUE));
         if (records.size() > max) {
             records = records.subList(0, max);
             main.warn("there are more than " + NumberFormat.of(max, "record") + "; raise --max to see the others");
@@ -190,6 +194,8 @@ final class QueueCommands {
                             deliveries,
                             reason,
                             value);
+        } else if (records.stream().anyMatch(record -> record.deliverAt() != null)) {
+            main.out().list(records, address, text("DUE", QueueRecord::deliverAt), deliveries, reason, value);
         } else {
             main.out().list(records, address, deliveries, reason, value);
         }
@@ -227,7 +233,7 @@ final class QueueCommands {
         DeadRecords all = jobs.records(resends, includesCancelled);
         DeadRecords selected = since == null
                 ? all
-                : all.finished(Times.normalized(since), before == null ? null : Times.normalized(before));
+                : all.finished(Times.keepingAgo(since), before == null ? null : Times.keepingAgo(before));
         RecordCount count = queues().replay(jobs.queue, selected, jobs.isDryRun);
         report(count, jobs.isDryRun ? "Would redrive " : "Redrove ");
         if (count.incomplete() != null) {
@@ -315,7 +321,9 @@ final class QueueCommands {
                         + change(queue, Map.of("queue.paused", "true")).name() + ".");
     }
 
-    @Command(description = "Deliver records again after a pause.")
+    @Command(
+            description =
+                    "Deliver records again after a pause, and end the waiting of a push that has failed or is disabled.")
     void resume(@Parameters(paramLabel = QUEUE) String queue) {
         main.out()
                 .printMessage("Resumed "
@@ -360,7 +368,9 @@ final class QueueCommands {
                                         rotates,
                                         endpoint.secret(),
                                         endpoint.headers(),
-                                        endpoint.where)));
+                                        endpoint.where,
+                                        endpoint.disableAfter == null ? null : endpoint.disableAfter.toMillis(),
+                                        endpoint.headerPrefix)));
     }
 
     @Command(description = "Show the recent requests to the webhook.")
@@ -384,8 +394,23 @@ final class QueueCommands {
     @Command(description = "Delete queues. Their topics and records stay.")
     void delete(@Parameters(paramLabel = QUEUE, arity = "1..*") List<String> names) {
         for (String queue : names) {
+            long jobs = openJobs(queue);
             queues().delete(queue);
             main.out().printMessage("Deleted " + queue + ".");
+            if (jobs > 0) {
+                main.warn(queue + " had " + NumberFormat.of(jobs, "unfinished or dead job")
+                        + ". The records stay in its topics");
+            }
+        }
+    }
+
+    /** 0 if the user may not describe the queue. */
+    private long openJobs(String queue) {
+        try {
+            QueueInfo last = queues().get(queue);
+            return last.ready() + last.locked() + last.delayed() + last.dying() + last.dead();
+        } catch (ProblemException unknown) {
+            return 0;
         }
     }
 

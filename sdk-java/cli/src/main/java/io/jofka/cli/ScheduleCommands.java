@@ -40,6 +40,13 @@ final class ScheduleCommands {
         @Nullable
         String missed;
 
+        @Option(
+                names = "--overlap",
+                paramLabel = "allow|skip",
+                description = "Whether a time gets a record while the last job is unfinished; default: allow.")
+        @Nullable
+        String overlap;
+
         @Option(names = "--topic", paramLabel = "NAME", description = "The topic, if the queue has several.")
         @Nullable
         String topic;
@@ -83,7 +90,8 @@ final class ScheduleCommands {
                                 options.isJson ? object(value) : value,
                                 options.headers,
                                 null,
-                                null))));
+                                null,
+                                options.overlap))));
     }
 
     private static Object object(String json) {

@@ -53,6 +53,14 @@ final class Times {
         return DATE.matcher(text).matches() ? text + "T23:59:59.999" : text;
     }
 
+    /** Like {@link #normalized}, but leaves a time ago to the node. */
+    static String keepingAgo(String text) {
+        Matcher ago = AGO.matcher(text);
+        return ago.matches() && parse(text, Clock.systemUTC()).isPresent()
+                ? "-" + Units.durationMs(ago.group(1)) / 1_000 + "s"
+                : normalized(text);
+    }
+
     /** A time as the node expects it; other text stays. */
     static String normalized(String position) {
         return parse(position, Clock.system(ZoneId.systemDefault()))

@@ -78,12 +78,19 @@ public final class QueueAdmin {
      * @param key null for all
      */
     public List<QueueRecord> peek(String queue, @Nullable String state, @Nullable String key, int max) {
+        return peek(queue, state, key, null, max);
+    }
+
+    /** @param reason a text in the reason of the last failure. Without a state and a key, it selects dead records */
+    public List<QueueRecord> peek(
+            String queue, @Nullable String state, @Nullable String key, @Nullable String reason, int max) {
         List<QueueRecord> records = new ArrayList<>();
         String token = null;
         do {
             String address = path("/queues/{}/records?limit={}", queue, Math.min(PAGE, max - records.size()))
                     + (state == null ? "" : path("&state={}", state))
-                    + (key == null ? "" : path("&key={}", key));
+                    + (key == null ? "" : path("&key={}", key))
+                    + (reason == null ? "" : path("&reason={}", reason));
             QueueRecordPage page =
                     calls.get(QueueRecordPage.class, token == null ? address : address + path("&pageToken={}", token));
             records.addAll(page.records());
@@ -158,8 +165,16 @@ public final class QueueAdmin {
     }
 
     public List<ScheduleInfo> schedules(String queue) {
-        return calls.get(ScheduleList.class, path("/queues/{}/schedules", queue))
-                .items();
+        List<ScheduleInfo> all = new ArrayList<>();
+        String token = null;
+        do {
+            ScheduleList page = calls.get(
+                    ScheduleList.class,
+                    path("/queues/{}/schedules", queue) + (token == null ? "" : path("?pageToken={}", token)));
+            all.addAll(page.items());
+            token = page.nextPageToken();
+        } while (token != null);
+        return all;
     }
 
     /** Creates or replaces a schedule. */

@@ -74,7 +74,11 @@ public final class PlanRun {
             Stream.of("read", "read via=kafka", "read-last", "read-replicas")
                     .forEach(check -> lines.add(check + " topic=" + topic.name()));
         }
-        world.model().queues().keySet().forEach(queue -> lines.add("work queue=" + queue));
+        world.model()
+                .queues()
+                .keySet()
+                .forEach(queue -> lines.addAll(List.of("work queue=" + queue, "look-up-jobs queue=" + queue)));
+        lines.add("schedule do=check");
         lines.forEach(line -> take(world, Actions.step(line), "in the final checks"));
         position = "in the final checks";
         for (RestMember member : world.clients(RestMember.class)) {

@@ -3,6 +3,7 @@ package io.jofka.tests.product;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.product.clients.DailySchedule;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.model.TopicFacts;
@@ -89,6 +90,7 @@ final class UserViews {
             causes.add("locks");
         }
         world.site().settle();
+        world.clients(DailySchedule.class).forEach(DailySchedule::check);
         world.model().topics().forEach(topic -> RestReads.awaitEndedTransactions(world, topic));
         world.site()
                 .repeatUntil(

@@ -12,9 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The node of the last release, built from the repository's history into {@code tests/target}. */
+/** The node of a release, built from the repository's history into {@code tests/target}. */
 final class EarlierBuild {
-    private static final String COMMIT = "e0bec2af";
+    static final String LAST = "bd1170c4";
+
+    /** The first one with queues. */
+    static final String BEFORE_LAST = "e0bec2af";
+
     private static final Duration DEADLINE = Duration.ofMinutes(15);
     private static final String BUILD = """
         git -C "$1" archive --output="$PWD/sources.tar" "$2"
@@ -25,31 +29,31 @@ final class EarlierBuild {
     private EarlierBuild() {}
 
     /** Its jar, or the one that {@code -Djofka.earlier.jar} names. The libraries are beside it. */
-    static Path jar() {
+    static Path jar(String commit) {
         String given = System.getProperty("jofka.earlier.jar");
         if (given != null) {
             return Path.of(given);
         }
-        Path built = Folders.target().resolve("node-" + COMMIT);
-        SharedSetup.exclusively("node-" + COMMIT, () -> {
+        Path built = Folders.target().resolve("node-" + commit);
+        SharedSetup.exclusively("node-" + commit, () -> {
             if (!Files.exists(built)) {
-                build(built);
+                build(commit, built);
             }
         });
         return built.resolve("jofka-node.jar");
     }
 
-    private static void build(Path built) throws IOException {
+    private static void build(String commit, Path built) throws IOException {
         String root = Folders.root().toString();
         assumeTrue(
-                Commands.run(DEADLINE, List.of("git", "-C", root, "cat-file", "-e", COMMIT))
+                Commands.run(DEADLINE, List.of("git", "-C", root, "cat-file", "-e", commit))
                                 .exit()
                         == 0,
-                "this checkout lacks the commit " + COMMIT + "; git fetch --unshallow brings it");
+                "this checkout lacks the commit " + commit + "; git fetch --unshallow brings it");
         Path sources = Folders.temporary("earlier");
         try {
             Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
-            Commands.run(DEADLINE, List.of("sh", "-ec", BUILD, "sh", root, COMMIT), new byte[0], environment, sources)
+            Commands.run(DEADLINE, List.of("sh", "-ec", BUILD, "sh", root, commit), new byte[0], environment, sources)
                     .orFail();
             Path incomplete = Path.of(built + ".new");
             Folders.delete(incomplete);

@@ -254,7 +254,7 @@ class GrowthIT {
     @Test
     void aSingleNodeOfTheLastReleaseGrowsIntoThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth-earlier", NodeProcess::start)) {
-            cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar()));
+            cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar(EarlierBuild.BEFORE_LAST)));
             GrowthUnderLoadIT.underLoad(cluster, target -> {
                 cluster.growToThree();
                 GrowthUnderLoadIT.killInTurn(cluster, THREE, target, false);

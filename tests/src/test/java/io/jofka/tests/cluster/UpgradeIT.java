@@ -19,11 +19,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of {@linkplain EarlierBuild the last release} is upgraded node by node under load. */
+/** A cluster of {@linkplain EarlierBuild a release} is upgraded node by node under load. */
 @Tag("cluster")
 @Tag("extended")
 class UpgradeIT {
-    private final Path earlier = EarlierBuild.jar();
+    private final Path earlier = EarlierBuild.jar(EarlierBuild.BEFORE_LAST);
 
     @Test
     void nodesAreUpgradedOneByOneAndOneGoesBack() {

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.sdk.JofkaClient;
@@ -155,6 +156,59 @@ class JobSelectionIT {
         assertThat(cli("queue redrive mixed --key c --dry-run").toString(), containsString("left 2 waiting records"));
         assertThat(queue.post("/redrive", "{'key':'c'}").text(), is("{\"records\":1,\"waiting\":2}"));
         assertThat(queue.post("/redrive", "{'key':'c','state':'delayed'}").text(), is("{\"records\":1}"));
+    }
+
+    @Test
+    void aQueueThatIsCreatedAgainMustSayWhereItStarts() {
+        TestQueue queue = TestQueue.create(node.api(), "again", 1, SLOW);
+        queue.produce(2);
+        queue.acknowledge(queue.receive(1), "").orFail();
+
+        assertThat(cli("queue delete again").err(), containsString("had 1 unfinished or dead job"));
+        assertThat(cli("queue create again again").err(), containsString("say where this one starts"));
+        cli("queue create again again -c share.auto.offset.reset=latest").ok();
+        assertThat(queue.job(0), is("skipped ?"));
+    }
+
+    @Test
+    void theReasonOfAProgramHasTheEndOfItsErrorOutputAndSelectsItsJobs() {
+        TestQueue queue = TestQueue.create(node.api(), "programs", 1, SLOW);
+        queue.produce(3);
+
+        new EmbeddedCli(node.rest(), folder)
+                .run(
+                        "queue work programs --end",
+                        "--",
+                        "sh",
+                        "-c",
+                        "n=$(cat); seq 200 >&2; echo no customer $n >&2; seq -f '    at frame %g' 50 >&2; exit $((n == 2 ? 1 : 65))")
+                .ok();
+
+        assertThat(
+                cli("queue job programs programs:0:0").ok(),
+                stringContainsInOrder("exited with 65. ...", "199 200 no customer 0"));
+        assertThat(cli("queue peek programs --state retrying").ok(), stringContainsInOrder("DUE", "programs:0:2"));
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("queue redrive programs", "--reason=CUSTOMER 1")
+                        .ok(),
+                is("Redrove 1 record.\n"));
+        assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("dead 1", "ready 0", "delayed 1"));
+        assertThat(cli("queue peek programs --reason=customer").ok(), containsString("programs:0:0"));
+        cli("queue discard programs --reason=supplier").ok();
+        assertThat(queue.job(0), is("dead 1"));
+        cli("queue discard programs --reason=customer").ok();
+        assertThat(queue.job(0), is("discarded 1"));
+    }
+
+    @Test
+    void aNewLimitStartsWithItsBurst() {
+        TestQueue queue =
+                TestQueue.create(node.api(), "daily", 1, "'queue.rate.limit':1000,'queue.rate.period.ms':86400000");
+        queue.produce(300);
+        queue.awaitCount("ready", 300);
+
+        assertThat(queue.receive(300).size(), is(200));
     }
 
     @Test

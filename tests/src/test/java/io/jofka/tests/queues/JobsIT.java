@@ -160,7 +160,7 @@ class JobsIT {
         assertThat(List.of(queue.job(0), queue.job(1), queue.job(2_500)), contains("done 2", "done 1", "cancelled 0"));
         assertThat(cli("queue job single single:0:0"), containsString("outage"));
         assertThat(cli("queue discard single --state delayed"), is("Discarded 2,995 records.\n"));
-        assertThat("without its details", queue.job(2), is("cancelled ?"));
+        assertThat(queue.job(2), is("cancelled 0"));
         assertThat(
                 new EmbeddedCli(node.rest(), folder)
                         .run("queue redrive single single:0:2 --resend")
@@ -286,8 +286,11 @@ class JobsIT {
                 new Receiver(post -> "Bearer a:b".equals(post.headers().get("authorization")) ? 202 : 401)) {
             assertThat(
                     cli("queue push typed " + receiver.url()
-                            + " --secret-file DIR/secret --headers-file DIR/headers --where offset>0"),
+                            + " --secret-file DIR/secret --headers-file DIR/headers --where offset>0"
+                            + " --header-prefix svix --disable-after 1d"),
                     not(containsString("whsec_")));
+            assertThat(queue.describe().at("/push/headerPrefix").asText(), is("svix"));
+            assertThat(queue.describe().at("/push/disableAfterMs").asLong(), is(86_400_000L));
             assertThat(cli("queue test-push typed"), containsString(" 202 "));
             queue.produce(2);
             Await.until(
@@ -377,7 +380,7 @@ class JobsIT {
                         "restore " + source,
                         "queue reset " + name + " --to earliest")
                 .forEach(JobsIT::cli);
-        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled ?"));
+        assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled 0"));
         assertThat(
                 queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(1));
         cli("queue reset " + name + " --to earliest --include-cancelled");

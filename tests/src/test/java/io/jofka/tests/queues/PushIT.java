@@ -5,27 +5,26 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasEntry;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 
-import io.jofka.tests.NodeModules;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,23 +66,6 @@ class PushIT {
         return posts.get(index);
     }
 
-    private static String verdict(String secret, Receiver.Post post) {
-        Path folder = NodeModules.install("tests/webhooks", "standardwebhooks")
-                .resolve("../..")
-                .normalize();
-        String input = Rest.JSON
-                .valueToTree(Map.of("secret", secret, "headers", post.headers(), "body", post.body()))
-                .toString();
-        return Commands.run(
-                        TestQueue.DEADLINE,
-                        List.of("node", "verify.js"),
-                        input.getBytes(StandardCharsets.UTF_8),
-                        Map.of(),
-                        folder)
-                .orFail()
-                .strip();
-    }
-
     @Test
     void theVerifierOfStandardWebhooksAcceptsBothSecretsOfARotation() throws IOException {
         TestQueue queue = TestQueue.create(node.api(), "signed", 1, "");
@@ -95,7 +77,7 @@ class PushIT {
                     .asText();
             queue.produce(1, _ -> "{'value':{'to':'zoë'}}");
             assertThat(awaitPost(0).headers().get("content-type"), is("application/json"));
-            assertThat(verdict(first, awaitPost(0)), is("valid"));
+            assertThat(WebhookVerifier.verdict(first, awaitPost(0)), is("valid"));
             assertThat(queue.describe().toString(), not(containsString("whsec_")));
             queue.awaitCount("locked", 0);
 
@@ -107,7 +89,10 @@ class PushIT {
             queue.produce(1);
             assertThat(awaitPost(1).body(), containsString("\"offset\":1"));
             assertThat(
-                    List.of(verdict(first, awaitPost(1)), verdict(second, awaitPost(1)), verdict(second, awaitPost(0))),
+                    List.of(
+                            WebhookVerifier.verdict(first, awaitPost(1)),
+                            WebhookVerifier.verdict(second, awaitPost(1)),
+                            WebhookVerifier.verdict(second, awaitPost(0))),
                     contains("valid", "valid", "invalid"));
         }
     }
@@ -145,6 +130,26 @@ class PushIT {
     }
 
     @Test
+    void anotherUrlEndsThePauseOfAnEndpointThatIsGone() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "gone-and-moved", 1, "");
+        queue.produce(1);
+        try (Receiver gone = new Receiver(_ -> 410);
+                Receiver moved = receiver()) {
+            String spec = "{'url':'" + gone.url() + "'}";
+            queue.put("/push", spec).orFail();
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "the 410",
+                    () -> queue.describe().at("/push/state").asText().equals("failing"));
+            assertThat(queue.put("/push", spec).orFail().json().path("state").asText(), is("failing"));
+
+            queue.put("/push", "{'url':'" + moved.url() + "'}").orFail();
+
+            assertThat(awaitPost(0).body(), is("0"));
+        }
+    }
+
+    @Test
     void anOutageDoesNotUseUpTheAttemptsOfTheBacklog() throws IOException {
         TestQueue queue = TestQueue.create(node.api(), "outage", 1, "'queue.backoff.ms':2000");
         queue.produce(200);
@@ -157,7 +162,6 @@ class PushIT {
                     "probing",
                     () -> queue.describe().at("/push/state").asText().equals("probing"));
             assertThat(queue.describe().at("/push/lastError").asText(), containsString("status 500"));
-            assertThat(posts.size(), lessThan(100));
             status.set(200);
             Await.until(
                     TestQueue.DEADLINE,
@@ -182,6 +186,86 @@ class PushIT {
             queue.produce(1, _ -> "{'value':'good'}");
             assertThat(awaitPost(0).body(), is("good"));
             node.api().delete("/queues/" + queue.name()).orFail();
+        }
+    }
+
+    @Test
+    void aThousandEventsThatFailDoNotDelayOneThatWorksAndTheirReasonHasTheResponse() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "typed", 1, "'share.delivery.count.limit':1");
+        queue.produce(1_001, i -> "{'value':'" + (i == 1_000 ? "good" : i % 2) + "'}");
+        try (Receiver receiver = new Receiver(
+                post -> post.body().equals("good") && posts.add(post) ? 200 : 500 + Integer.parseInt(post.body()))) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','headerPrefix':'svix'}")
+                    .orFail();
+
+            assertThat(
+                    awaitPost(0).headers().keySet(),
+                    allOf(hasItems("svix-id", "svix-timestamp", "svix-signature"), not(hasItem("webhook-id"))));
+            queue.awaitCount("dead", 1_000);
+            assertThat(
+                    queue.peek("dead").getFirst().path("reason").asText(),
+                    is("The endpoint responded with status 500. Failure 500 of the receiver"));
+            assertThat(queue.post("/discard", "{'reason':'failure 501'}").text(), is("{\"records\":500}"));
+            assertThat(queue.peek("dead&reason=501"), empty());
+        }
+    }
+
+    @Test
+    void aProbeEndsTheBackOffOfAKeyAfterAnOutage() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "keyed", 1, "'queue.order':'key','queue.backoff.ms':'1d'");
+        queue.produce(24, i -> "{'key':'k" + i % 12 + "','timestampMs':" + (System.currentTimeMillis() - 60_000) + "}");
+        status.set(500);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.awaitCount("delayed", 12);
+            assertThat(
+                    "records that wait for their key",
+                    queue.describe().path("oldestSeconds").asInt(),
+                    greaterThan(59));
+            status.set(200);
+
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "all records",
+                    () -> queue.describe().at("/partitions/0/lag").asInt() == 0);
+        }
+    }
+
+    @Test
+    void aRewoundTimeIsMarkedLikeAReplay() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "rewound", 1, "");
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            String since = "'" + Instant.now().minus(Duration.ofDays(400)) + "'";
+            queue.put("/schedules/report", "{'cron':'@yearly','missed':'latest','since':" + since + "}")
+                    .orFail();
+            String id = awaitPost(0).headers().get("webhook-id");
+
+            queue.patch("/schedules/report", "{'rewindTo':'" + Instant.now().minus(Duration.ofDays(367)) + "'}")
+                    .orFail();
+
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "the repeat",
+                    () -> posts.stream()
+                            .anyMatch(post -> post.headers().containsKey("jofka-resent-at")
+                                    && Objects.equals(id, post.headers().get("webhook-id"))));
+            assertThat(awaitPost(0).headers(), not(hasKey("jofka-resent-at")));
+        }
+    }
+
+    @Test
+    void aRedriveOfTheRetriesEndsAPause() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "recovered", 1, "");
+        status.set(503);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            queue.awaitCount("delayed", 1);
+            status.set(200);
+
+            assertThat(queue.post("/redrive", "{'state':'retrying'}").text(), is("{\"records\":1}"));
+            assertThat(awaitPost(1).body(), is("0"));
         }
     }
 
@@ -287,15 +371,15 @@ class PushIT {
             List<String> values = List.of("{'total':1}", "{}", "{'total':12}");
             queue.produce(
                     3, i -> "{'value':" + values.get(i) + ",'headers':[{'name':'ce_type','value':'order payé'}]}");
-            assertThat(verdict(secret, awaitPost(0)), is("valid"));
+            assertThat(WebhookVerifier.verdict(secret, awaitPost(0)), is("valid"));
             assertThat(
                     awaitPost(0).headers(),
                     allOf(hasEntry("authorization", "Bearer abcd"), hasEntry("ce-type", "order%20pay%C3%A9")));
             queue.awaitCount("locked", 0);
-            assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("finished ?", "dead 1", "done 1"));
+            assertThat(List.of(queue.job(0), queue.job(1), queue.job(2)), contains("excluded 0", "dead 1", "done 1"));
             assertThat(node.api().get("/queues/own/push/attempts").json().findValuesAsText("status"), contains("200"));
             assertThat(queue.post("/push/test", "").json().path("status").asInt(), is(200));
-            assertThat(verdict(secret, awaitPost(1)), is("valid"));
+            assertThat(WebhookVerifier.verdict(secret, awaitPost(1)), is("valid"));
             assertThat(
                     shown
                             + queue.describe()

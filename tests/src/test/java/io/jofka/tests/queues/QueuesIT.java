@@ -297,7 +297,10 @@ class QueuesIT {
         List<JsonNode> old = queue.receive(1);
         assertThat(node.api().delete("/queues/changing").status(), is(204));
         assertThat(queue.post("/receive", "{}").problem(), is("unknown-queue"));
-        assertThat(queue.put("", "{'topics':['changing']}").status(), is(201));
+        assertThat(
+                queue.put("", "{'topics':['changing'],'configs':{'share.auto.offset.reset':'earliest'}}")
+                        .status(),
+                is(201));
         assertThat(queue.acknowledge(old, "").text(), containsString("of another queue"));
         List<JsonNode> again = queue.receive(1);
         assertThat(valuesOf(again), contains("added"));

@@ -36,7 +36,10 @@ public final class Receiver implements AutoCloseable {
                 } else if (code == 503 || code == 409) {
                     exchange.getResponseHeaders().add("Retry-After", "7200");
                 }
-                exchange.sendResponseHeaders(code, -1);
+                byte[] body = (code >= 500 ? "Failure " + code + "\n  of the receiver\n" : "")
+                        .getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(code, body.length == 0 ? -1 : body.length);
+                exchange.getResponseBody().write(body);
             }
         });
         server.start();

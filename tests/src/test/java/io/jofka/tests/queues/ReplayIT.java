@@ -122,7 +122,7 @@ class ReplayIT {
         assertThat(
                 queue.post("/reset", "{'to':'latest'}").json().path("removed").asInt(), is(2_990));
         assertThat(cli("queue redrive purged --state done --finished-since=-1h"), is("Redrove 10 records.\n"));
-        assertThat(List.of(queue.job(0), queue.job(2_000)), contains("skipped ?", "skipped ?"));
+        assertThat(List.of(queue.job(0), queue.job(2_000)), contains("skipped 0", "skipped ?"));
         for (String state : List.of("skipped", "cancelled", "discarded")) {
             assertThat(
                     queue.post("/redrive", "{'state':'" + state + "','finishedSince':'-1h'}")
@@ -360,12 +360,12 @@ class ReplayIT {
             Await.until(
                     TestQueue.DEADLINE,
                     "all have ended",
-                    () -> jobs(queue, 5).stream().allMatch(job -> job.matches("(done|finished).*")));
+                    () -> jobs(queue, 5).stream().allMatch(job -> job.matches("(done|excluded).*")));
             assertThat(posts.getFirst(), containsString("job4"));
             String replay = "{'state':'done','finishedSince':'-1h'}";
             assertThat(queue.post("/redrive?dryRun=true", replay).text(), is("{\"records\":3}"));
             queue.put("/push", push.formatted("true")).orFail();
-            assertThat(queue.post("/redrive", replay).text(), containsString("had another filter"));
+            assertThat(queue.post("/redrive", replay).text(), is("{\"records\":3}"));
         }
     }
 }

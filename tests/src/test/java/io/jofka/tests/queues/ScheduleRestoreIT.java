@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -119,6 +120,35 @@ class ScheduleRestoreIT {
         assertThat(before, everyItem(in(dueTimes(name))));
         assertThat(Math.ceilDiv(pausedMs, 1_000) * 1_000, not(in(dueTimes(name))));
         cli("queue delete " + name, "queue delete " + later.name());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nightlyA, topic, --topic", "nightlyB, queue, --at 0s --queue"})
+    void aRestoredScheduleStillSkipsItsTimesWhileItsLastJobWaits(String name, String deleted, String option) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        queue.put("/schedules/tick", "{'cron':'* * * * * *','overlap':'skip'}").orFail();
+        queue.awaitCount("ready", 1);
+        cli("backup");
+        awaitFurtherTimes(name);
+
+        cli("queue pause " + name, deleted + " delete " + name, "restore " + option + " " + name);
+        awaitFurtherTimes(name);
+
+        assertThat(dueTimes(name).size(), is(1));
+        cli("queue delete " + name);
+    }
+
+    private static void awaitFurtherTimes(String queue) {
+        Instant later = Instant.now().plusSeconds(2);
+        Await.until(
+                TestQueue.DEADLINE,
+                "further times",
+                () -> Instant.parse(node.api()
+                                .get("/queues/" + queue + "/schedules")
+                                .json()
+                                .at("/items/0/nextTime")
+                                .asText())
+                        .isAfter(later));
     }
 
     @Test
@@ -295,15 +325,41 @@ class ScheduleRestoreIT {
     }
 
     @Test
-    void aRewindBeyondTheRememberedPausesIsRejected() {
-        TestQueue queue = TestQueue.create(node.api(), "forgetful", 1, "");
-        queue.put("/schedules/close", YEARLY).orFail();
-        for (int i = 0; i < 22; i++) {
-            queue.patch("/schedules/close", "{'paused':" + (i % 2 == 0) + "}").orFail();
-        }
+    void aScheduleCanSkipTimesWhileItsLastJobIsUnfinished() {
+        TestQueue queue = TestQueue.create(node.api(), "slow", 1, "'share.record.lock.duration.ms':600000");
+        queue.put("/schedules/sync", "{'cron':'@yearly','since':'2020-06-01T00:00:00Z','overlap':'skip'}")
+                .orFail();
+        Await.until(
+                TestQueue.DEADLINE,
+                "the later times are skipped",
+                () -> node.api()
+                                .get("/queues/slow/schedules")
+                                .json()
+                                .at("/items/0/nextTime")
+                                .asText()
+                                .compareTo(Instant.now().toString())
+                        > 0);
         assertThat(
-                queue.patch("/schedules/close", "{'rewindTo':'2020-06-01T00:00:00Z'}")
-                        .text(),
-                containsString("remembers only its last 10"));
+                dueTimes("slow"), contains(Instant.parse("2021-01-01T00:00:00Z").toEpochMilli()));
+
+        queue.acknowledge(queue.receive(1), "").orFail();
+        cli("schedule set slow sync @hourly x --overlap skip");
+        queue.put("/schedules/sync", "{'cron':'* * * * * *','overlap':'skip'}").orFail();
+
+        assertThat(queue.receive(1).size(), is(1));
+        cli("queue delete slow");
+    }
+
+    @Test
+    void moreSchedulesThanAPageAreListedAndSaved() {
+        TestQueue queue = TestQueue.create(node.api(), "many", 1, "");
+        IntStream.range(0, 1_010)
+                .parallel()
+                .forEach(i -> queue.put("/schedules/customer-" + i, YEARLY).orFail());
+
+        cli("backup", "queue delete many", "restore --queue many --at 0s");
+
+        assertThat(cli("schedule list many").lines().count(), is(1_011L));
+        cli("queue delete many");
     }
 }

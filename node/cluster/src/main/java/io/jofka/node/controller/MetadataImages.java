@@ -12,9 +12,9 @@ public interface MetadataImages {
 
     /**
      * Waits until this node has applied all metadata that was committed before the call, also through a change of the
-     * active controller. Returns false on timeout, or if the contact is lost. Always true for a single node, which applies metadata before it responds.
+     * active controller. Returns false on timeout, after an interrupt, or if the contact is lost. Always true for a single node, which applies metadata before it responds.
      */
-    default boolean catchUp(int timeoutMs) throws InterruptedException {
+    default boolean catchUp(int timeoutMs) {
         return true;
     }
 

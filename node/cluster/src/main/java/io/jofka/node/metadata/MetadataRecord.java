@@ -89,18 +89,17 @@ public sealed interface MetadataRecord {
         static final int QUEUES_LEVEL = 8;
         /** From this level on, there may be schemas and typed topics. Earlier versions would accept any record. */
         public static final int SCHEMAS_LEVEL = 9;
-
         /** From this level on, records may exist only in an object store. Earlier versions would skip them. */
         public static final int TIERING_LEVEL = 10;
-
         /** From this level on, queues may have schedules, limits, and webhooks with headers or filters. Earlier versions would ignore them. */
         public static final int SCHEDULES_LEVEL = 11;
-
         /** From this level on, topics may be copies that links keep. Earlier versions would let producers write to them. */
         public static final int LINKS_LEVEL = 11;
+        /** From this level on, queues store their outcomes and schedules in format 3. Earlier versions could not load them. */
+        public static final int OUTCOMES_LEVEL = 12;
 
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = SCHEDULES_LEVEL;
+        static final int METADATA_LEVEL = OUTCOMES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

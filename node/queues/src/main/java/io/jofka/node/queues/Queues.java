@@ -92,7 +92,7 @@ public final class Queues implements NodeFeature {
         extensions.kafkaApis(ShareApis.of(platform, admin));
         extensions.provide(QueueAdmin.class, admin).provide(Destinations.class, destinations);
         WorkerRoutes workers = new WorkerRoutes(platform, coordination);
-        RecordListing listing = new RecordListing(platform, coordination);
+        RecordListing listing = new RecordListing(platform, admin);
         extensions
                 .routes()
                 .add("receiveRecords", workers::receive)

@@ -33,7 +33,8 @@ public record Paging(int limit, Optional<String> after) {
         throw ProblemException.parameter("pageToken", "'pageToken' is not a token that this list returned.");
     }
 
-    private static String token(String key) {
+    /** The token of the page after this key. */
+    public static String token(String key) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(("k" + key).getBytes(StandardCharsets.UTF_8));
     }
 

@@ -25,7 +25,7 @@ public final class TopicLookup {
         if (known.isPresent()) {
             return known.get();
         }
-        boolean current = catchUp(images);
+        boolean current = images.catchUp(CATCH_UP_MS);
         return images.current()
                 .topic(name)
                 .orElseThrow(() -> current
@@ -36,14 +36,5 @@ public final class TopicLookup {
                                 Fault.METADATA_BEHIND,
                                 "This node does not know topic '" + Parameters.abbreviate(name)
                                         + "', and no active controller has confirmed that it does not exist."));
-    }
-
-    private static boolean catchUp(MetadataImages images) {
-        try {
-            return images.catchUp(CATCH_UP_MS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

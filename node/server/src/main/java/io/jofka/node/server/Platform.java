@@ -6,12 +6,15 @@ import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ClusterMetrics;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.security.AccessControl;
@@ -19,6 +22,7 @@ import io.jofka.node.security.DenialLog;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -65,5 +69,15 @@ public record Platform(
     /** Ids of all registered nodes. */
     public List<Integer> nodeIds() {
         return images().current().nodes().stream().map(NodeImage::id).toList();
+    }
+
+    /** An empty text if this node knows no such topic. */
+    public String topicName(UUID id) {
+        return images().current().topic(id).map(TopicImage::name).orElse("");
+    }
+
+    /** -1 if this node knows no leader of the partition. */
+    public int leader(TopicPartition id) {
+        return images().current().partition(id).map(PartitionImage::leader).orElse(-1);
     }
 }

@@ -31,6 +31,18 @@ public sealed interface Outcome<T> {
         };
     }
 
+    /** Converts the value or the refusal. */
+    default <R> R fold(Function<T, R> ok, Function<Rejected<T>, R> rejected) {
+        return switch (this) {
+            case Ok<T>(T value) -> ok.apply(value);
+            case Rejected<T> no -> rejected.apply(no);
+        };
+    }
+
+    default boolean isRejectedWith(Fault fault) {
+        return this instanceof Rejected<T> no && no.fault() == fault;
+    }
+
     static <T> Outcome<T> rejected(Fault fault, String detail) {
         return new Rejected<>(fault, detail);
     }

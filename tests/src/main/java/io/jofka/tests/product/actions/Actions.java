@@ -5,6 +5,7 @@ import io.jofka.tests.product.plan.Plan;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.World;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class Actions {
                     files.filter(path -> !path.endsWith("package-info.java")).toList()) {
                 Class<?> type =
                         Class.forName(name + "." + file.getFileName().toString().replace(".java", ""));
-                if (type.getSuperclass() == Action.class) {
+                if (Action.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())) {
                     Action action = type.asSubclass(Action.class)
                             .getDeclaredConstructor()
                             .newInstance();

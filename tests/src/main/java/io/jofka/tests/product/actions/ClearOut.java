@@ -1,6 +1,7 @@
 package io.jofka.tests.product.actions;
 
 import io.jofka.tests.product.clients.Batch;
+import io.jofka.tests.product.clients.DailySchedule;
 import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TransactionOwner;
 import io.jofka.tests.product.model.Rule;
@@ -41,6 +42,7 @@ final class ClearOut extends Action {
                         .allMatch(state -> state.matches("empty|complete.*")));
         List.copyOf(world.model().queues().keySet())
                 .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
+        world.clients(DailySchedule.class).forEach(DailySchedule::delete);
         world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));
         // a backup stays until a later one is older than jofka.backup.keep
         Actions.run(world, "backup by=request");

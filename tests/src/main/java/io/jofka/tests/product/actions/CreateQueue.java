@@ -25,7 +25,8 @@ final class CreateQueue extends Action {
         if (world.model().queues().containsKey(name)) {
             return;
         }
-        Map<String, Object> configs = Map.of("share.delivery.count.limit", 1_000, "queue.backoff.ms", "1");
+        Map<String, Object> configs = Map.of(
+                "share.delivery.count.limit", 1_000, "queue.backoff.ms", "1", "share.auto.offset.reset", "earliest");
         Optional<TopicFacts> topic = world.model().topic(topicName);
         KafkaClients.awaitMetadata(world);
         Response response = world.api()

@@ -21,7 +21,7 @@ import java.util.Objects;
  */
 final class Restore extends Action {
     /** An hour less than the setting, for the time that the action takes. */
-    private static final Duration KEEP = Duration.ofDays(7).minusHours(1);
+    static final Duration KEEP = Duration.ofDays(7).minusHours(1);
 
     private static final long GAP = 1_000_000;
 

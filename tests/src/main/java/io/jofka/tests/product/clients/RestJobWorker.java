@@ -38,9 +38,28 @@ public final class RestJobWorker {
                 .path("results");
         for (int i = 0; i < received.size(); i++) {
             if (action.equals("accept") && !results.path(i).has("problem")) {
-                queue.end(received.get(i));
+                queue.end(received.get(i), "done");
             }
         }
+    }
+
+    public static JsonNode lookUp(World world, QueueFacts queue, RecordFacts job) {
+        return world.api()
+                .send(Request.get("/queues/%s/jobs/%s/%d/%d"
+                        .formatted(queue.name(), queue.topicName(), job.partition(), job.offset())))
+                .json();
+    }
+
+    /** Returns when all locks have ended. */
+    public static void awaitIdle(World world, QueueFacts queue) {
+        world.site()
+                .repeatUntil(
+                        () -> queue.name() + " keeps its locks",
+                        () -> world.api()
+                                        .get("/queues/" + queue.name())
+                                        .path("locked")
+                                        .asInt()
+                                == 0);
     }
 
     /** Compares the open jobs with the model, if the queue calls its count exact. */

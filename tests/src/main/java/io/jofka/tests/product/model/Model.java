@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,11 @@ public final class Model {
     public void backUp(Instant time, Optional<Path> folder) {
         Map<String, TopicFacts> saved = new TreeMap<>();
         topics.forEach((name, topic) -> saved.put(name, topic.copy(name)));
-        backups.add(new BackupFacts(time, folder, saved));
+        Map<List<Object>, Map<RecordFacts, String>> outcomes = new HashMap<>();
+        queues.values()
+                .forEach(queue -> topic(queue.topicName())
+                        .ifPresent(topic -> outcomes.put(List.of(queue, topic), queue.outcomes())));
+        backups.add(new BackupFacts(time, folder, saved, outcomes));
     }
 
     /** Oldest first. */

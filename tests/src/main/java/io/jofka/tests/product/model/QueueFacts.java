@@ -1,7 +1,9 @@
 package io.jofka.tests.product.model;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,10 +11,11 @@ import java.util.Set;
 public final class QueueFacts {
     private final String name;
     private final String topicName;
-    /** May have been deleted before the queue existed. */
+    /** May have been deleted while the queue did not hold them. */
     private final Set<RecordFacts> optional = new HashSet<>();
 
-    private final Set<RecordFacts> ended = new HashSet<>();
+    /** With their outcomes, as a look-up names them. */
+    private final Map<RecordFacts, String> ended = new HashMap<>();
 
     public QueueFacts(String name, String topicName, Optional<TopicFacts> topic) {
         this.name = name;
@@ -31,20 +34,51 @@ public final class QueueFacts {
 
     public RecordFacts receive(TopicFacts topic, SeenRecord seen) {
         RecordFacts record = topic.observeCurrent(seen);
-        Rule.REPEATED.check(!ended.contains(record), () -> name + " has delivered " + record + " after it had ended");
+        Rule.REPEATED.check(
+                !ended.containsKey(record), () -> name + " has delivered " + record + " after it had ended");
         return record;
     }
 
-    /** The queue has confirmed that the job is done or dead. */
-    public void end(RecordFacts record) {
-        ended.add(record);
+    /** The queue has confirmed that the job is done or cancelled. */
+    public void end(RecordFacts record, String outcome) {
+        ended.put(record, outcome);
+    }
+
+    /** The outcomes of the jobs that have ended. */
+    public Map<RecordFacts, String> outcomes() {
+        return Map.copyOf(ended);
+    }
+
+    /** After a replay or restore, only these jobs have ended. One that is open again may have been deleted meanwhile. */
+    public void reopenAllBut(Map<RecordFacts, String> outcomes) {
+        ended.keySet().stream().filter(RecordFacts::mayBeDeleted).forEach(optional::add);
+        ended.clear();
+        ended.putAll(outcomes);
+    }
+
+    /** Checks the look-up of a job that must exist. */
+    public void checkState(RecordFacts record, String state, boolean hasTime) {
+        Rule.ANSWER.check(
+                hasTime && state.matches(ended.getOrDefault(record, "ready|delayed|locked")),
+                () -> name + " says that " + record + " is " + state + (hasTime ? "" : " without a time")
+                        + ", but it is " + ended.getOrDefault(record, "open"));
     }
 
     /** The jobs that the queue must still deliver. */
     public List<RecordFacts> owed(TopicFacts topic) {
         return topic.records().stream()
                 .filter(record -> record.isCommitted() && !record.isTruncated && !topic.isHeldBack(record))
-                .filter(record -> !optional.contains(record) && !ended.contains(record))
+                .filter(record -> !optional.contains(record) && !ended.containsKey(record))
+                .toList();
+    }
+
+    /** The jobs with this key that may not have ended. */
+    public List<RecordFacts> mayBeOpen(TopicFacts topic, String key) {
+        return topic.records().stream()
+                .filter(record -> record.mayBeCommitted()
+                        && record.offset() >= 0
+                        && key.equals(record.key())
+                        && !ended.containsKey(record))
                 .toList();
     }
 
@@ -53,7 +87,7 @@ public final class QueueFacts {
         List<RecordFacts> owed = owed(topic);
         Rule.SKIPPED.check(count >= owed.size(), () -> name + " has " + count + " open jobs, but owes " + owed);
         long most = topic.records().stream()
-                .filter(record -> record.mayBeCommitted() && !ended.contains(record))
+                .filter(record -> record.mayBeCommitted() && !ended.containsKey(record))
                 .count();
         Rule.ANSWER.check(count <= most, () -> name + " has " + count + " open jobs, but at most " + most + " exist");
     }

@@ -18,6 +18,8 @@ final class SiteSettings {
         jofka.log.compaction-interval=100ms
         jofka.log.journal-size=4MiB
         jofka.log.retention-interval=100ms
+        jofka.push.allow=http://127.0.0.1:*/hooks
+        jofka.push.networks=127.0.0.1/32
         jofka.queues.partitions=2
         jofka.replica.lag-max=2s
         jofka.security.mode=enforce

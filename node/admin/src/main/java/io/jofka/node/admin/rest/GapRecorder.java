@@ -87,18 +87,12 @@ public final class GapRecorder {
 
     /** One at a time, since concurrent changes of a table reject each other. */
     private synchronized Outcome<Long> store(String table, Map<String, Optional<ByteString>> row) {
-        try {
-            Outcome<Long> outcome;
-            do {
-                outcome = attempt(table, row);
-            } while (outcome instanceof Outcome.Rejected<Long> rejected
-                    && rejected.fault() == Fault.PRECONDITION_FAILED
-                    && platform.images().catchUp(TIMEOUT_MS));
-            return outcome;
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return Outcome.rejected(Fault.SHUTTING_DOWN, "The node is shutting down.");
-        }
+        Outcome<Long> outcome;
+        do {
+            outcome = attempt(table, row);
+        } while (outcome.isRejectedWith(Fault.PRECONDITION_FAILED)
+                && platform.images().catchUp(TIMEOUT_MS));
+        return outcome;
     }
 
     private Outcome<Long> attempt(String table, Map<String, Optional<ByteString>> row) {

@@ -68,8 +68,6 @@ final class ClientChanges {
     }
 
     private static String result(Object response) {
-        return response instanceof Outcome.Rejected<?> rejected
-                ? rejected.fault().name()
-                : ClientChange.OK;
+        return response instanceof Outcome.Rejected<?> no ? no.fault().name() : ClientChange.OK;
     }
 }

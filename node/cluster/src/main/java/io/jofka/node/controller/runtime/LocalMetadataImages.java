@@ -114,20 +114,25 @@ final class LocalMetadataImages implements MetadataImages {
     }
 
     @Override
-    public boolean catchUp(int timeoutMs) throws InterruptedException {
+    public boolean catchUp(int timeoutMs) {
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
             try {
-                long index = committed.read().get(leftMs(deadlineNanos), TimeUnit.MILLISECONDS);
-                return await(index, leftMs(deadlineNanos));
+                try {
+                    long index = committed.read().get(leftMs(deadlineNanos), TimeUnit.MILLISECONDS);
+                    return await(index, leftMs(deadlineNanos));
+                } catch (ExecutionException noController) {
+                    // an election usually ends in time, unless the contact has been lost for long
+                    if (leftMs(deadlineNanos) <= RETRY_PAUSE_MS || contact() == ControllerContact.LOST) {
+                        return false;
+                    }
+                    var _ = await(current.index() + 1, RETRY_PAUSE_MS);
+                }
             } catch (TimeoutException noResponse) {
                 return false;
-            } catch (ExecutionException noController) {
-                // an election usually ends in time, unless the contact has been lost for long
-                if (leftMs(deadlineNanos) <= RETRY_PAUSE_MS || contact() == ControllerContact.LOST) {
-                    return false;
-                }
-                var _ = await(current.index() + 1, RETRY_PAUSE_MS);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+                return false;
             }
         }
     }

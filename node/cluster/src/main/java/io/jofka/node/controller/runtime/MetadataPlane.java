@@ -258,15 +258,10 @@ public final class MetadataPlane implements AutoCloseable {
 
     /** Whether an active controller answers this node, apart from the time of an election. May block for a session. */
     public boolean hasQuorum() {
-        try {
-            // only brokers send heartbeats
-            return config.broker()
-                    ? images.contact() != MetadataImages.ControllerContact.LOST
-                    : images.catchUp(config.heartbeats().sessionMs());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        // only brokers send heartbeats
+        return config.broker()
+                ? images.contact() != MetadataImages.ControllerContact.LOST
+                : images.catchUp(config.heartbeats().sessionMs());
     }
 
     public void setLeaderPauses(LeaderPauses pauses) {

@@ -79,7 +79,7 @@ public final class QueueConfigs {
                     "2592000000",
                     new Matching(Pattern.compile("-1|\\d{1,15}"), "milliseconds, or -1"))
             .honoured(
-                    "How long they also keep a dead record whose value is in no dead-letter topic, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
+                    "How long they also keep a dead record, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
     public static final ConfigKey HOLD_FINISHED = row(
                     "queue.hold.finished.ms",
                     ValueType.STRING,

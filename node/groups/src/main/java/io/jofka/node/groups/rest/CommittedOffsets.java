@@ -45,7 +45,7 @@ public final class CommittedOffsets {
         }
         CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic);
         UUID id = parse(topicId, index);
-        if (!exists(images, topic, id) && !catchUp(images)) {
+        if (!exists(images, topic, id) && !images.catchUp(CATCH_UP_MS)) {
             throw new ProblemException(
                     Fault.NOT_CONTROLLER,
                     "No controller says whether topic '" + Parameters.abbreviate(topic) + "' was deleted.");
@@ -66,15 +66,6 @@ public final class CommittedOffsets {
                 .topic(topic)
                 .filter(found -> found.id().equals(id))
                 .isPresent();
-    }
-
-    private static boolean catchUp(MetadataImages images) {
-        try {
-            return images.catchUp(CATCH_UP_MS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     /**

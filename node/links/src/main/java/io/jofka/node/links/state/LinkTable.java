@@ -46,15 +46,10 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
 
     /** An image with all changes that were committed before the call. */
     public ClusterImage latest() {
-        try {
-            if (!images.catchUp(TIMEOUT_MS)) {
-                throw new ProblemException(Fault.NOT_CONTROLLER, "This node cannot reach the active controller.");
-            }
-            return images.current();
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new ProblemException(Fault.SHUTTING_DOWN, "The node is shutting down.");
+        if (!images.catchUp(TIMEOUT_MS)) {
+            throw new ProblemException(Fault.NOT_CONTROLLER, "This node cannot reach the active controller.");
         }
+        return images.current();
     }
 
     /** Throws if there is no such link. */

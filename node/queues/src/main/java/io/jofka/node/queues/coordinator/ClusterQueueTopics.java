@@ -2,10 +2,9 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.QueueTopics;
-import io.jofka.node.queues.proto.Schedule;
-import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,6 +26,7 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     @Override
     protected boolean isValidFor(ClusterImage before, ClusterImage after) {
         return after.table(QueueCatalog.TABLE).revision() == revision()
+                && after.metadataLevel() == before.metadataLevel()
                 && super.isValidFor(before, after)
                 && after.changedTopics(before).orElseThrow().stream()
                         .allMatch(id -> before.topic(id)
@@ -42,6 +42,11 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     }
 
     @Override
+    public boolean isUpgraded() {
+        return image.metadataLevel() >= MetadataRecord.Feature.OUTCOMES_LEVEL;
+    }
+
+    @Override
     public long revision() {
         return rows.table().revision();
     }
@@ -54,7 +59,7 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     }
 
     @Override
-    public LongUnaryOperator dueTimes(Schedule schedule) {
-        return new CronTimes(schedule.getCron(), ZoneId.of(schedule.getZone()));
+    public LongUnaryOperator dueTimes(String cron, String zone) {
+        return CronTimes.of(cron, zone);
     }
 }

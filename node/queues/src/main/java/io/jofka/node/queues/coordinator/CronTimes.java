@@ -3,6 +3,9 @@ package io.jofka.node.queues.coordinator;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -65,6 +68,11 @@ public final class CronTimes implements LongUnaryOperator {
             "@yearly",
             "0 0 1 1 *");
 
+    /** A few kilobytes each. Most schedules share their expression with others. */
+    private static final LoadingCache<List<String>, CronTimes> PARSED = CacheBuilder.newBuilder()
+            .maximumSize(1_000)
+            .build(CacheLoader.from(key -> new CronTimes(key.getFirst(), ZoneId.of(key.getLast()))));
+
     private final List<ExecutionTime> localTimes;
     private final ZoneRules zone;
     private final boolean isHourly;
@@ -96,6 +104,11 @@ public final class CronTimes implements LongUnaryOperator {
                 .toList();
         this.zone = zone.getRules();
         this.isHourly = Set.of("*", "*/1", "0-23").contains(fields.get(2));
+    }
+
+    /** For an expression and a zone that were checked. */
+    public static CronTimes of(String expression, String zone) {
+        return PARSED.getUnchecked(List.of(expression, zone));
     }
 
     /** The first due time after this one; {@link Long#MAX_VALUE} if there is none. */

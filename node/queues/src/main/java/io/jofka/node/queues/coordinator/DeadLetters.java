@@ -12,7 +12,6 @@ import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.machine.QueueAction;
 import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
@@ -56,17 +55,17 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
                 : Optional.of("The dead-letter topic '" + topic + "' needs " + ENABLED.name() + "=true.");
     }
 
-    Copied copy(QueueAction.CopyDead action) {
-        String name = catalog.value(action.name(), QueueConfigs.DEAD_LETTER_TOPIC);
+    Copied copy(String queue, List<Range> ranges) {
+        String name = catalog.value(queue, QueueConfigs.DEAD_LETTER_TOPIC);
         Optional<TopicImage> target = platform.images().current().topic(name);
         Optional<String> problem =
-                problem(name, catalog.known(action.name()).map(QueueRef::topics).orElse(List.of()));
+                problem(name, catalog.known(queue).map(QueueRef::topics).orElse(List.of()));
         Copied.Builder copied = Copied.newBuilder();
         if (problem.isPresent() || target.isEmpty()) {
             return copied.setProblem(problem.orElse("The dead-letter topic has just been created."))
                     .build();
         }
-        append(action, target.get(), copied).forEach((record, appended) -> {
+        append(queue, ranges, target.get(), copied).forEach((record, appended) -> {
             switch (appended.join()) {
                 case ProduceOutcome.Appended _ -> copied.addRecords(record);
                 case ProduceOutcome.Rejected no -> fail(copied, record, no.detail());
@@ -83,17 +82,14 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     }
 
     private Map<Offset, CompletableFuture<ProduceOutcome>> append(
-            QueueAction.CopyDead action, TopicImage target, Copied.Builder copied) {
-        boolean withContent = Boolean.parseBoolean(catalog.value(action.name(), QueueConfigs.COPY_RECORD));
+            String queue, List<Range> ranges, TopicImage target, Copied.Builder copied) {
+        boolean withContent = Boolean.parseBoolean(catalog.value(queue, QueueConfigs.COPY_RECORD));
         copied.setWithValues(withContent);
         Map<Offset, CompletableFuture<ProduceOutcome>> appends = new LinkedHashMap<>();
         QueueReader.Cursor cursor = reader.cursor();
         long bytes = 0;
-        int maxBytes = platform.metadata()
-                .configs()
-                .settings(platform.images().current(), target.configs())
-                .maxMessageBytes();
-        for (Range range : action.ranges()) {
+        int maxBytes = catalog.settings(target).maxMessageBytes();
+        for (Range range : ranges) {
             TopicPartition source = Ids.of(range.getPartition());
             TopicPartition into = new TopicPartition(
                     target.id(), source.partition() % target.partitions().size());
@@ -107,11 +103,11 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
                     continue;
                 }
                 LogRecord content = found instanceof QueueReader.Found.Present present ? present.record() : null;
-                ByteBuffer batch = batch(headers(action.name(), range, offset), content, Compression.NONE);
+                ByteBuffer batch = batch(headers(queue, range, offset), content, Compression.NONE);
                 bytes += batch.remaining();
                 for (Iterator<Compression> codecs = CODECS.iterator();
                         batch.remaining() > maxBytes && codecs.hasNext(); ) {
-                    batch = batch(headers(action.name(), range, offset), content, codecs.next());
+                    batch = batch(headers(queue, range, offset), content, codecs.next());
                 }
                 // an incompressible record may have no room for the headers with its origin
                 batch = batch.remaining() > maxBytes && content != null
@@ -127,13 +123,7 @@ public record DeadLetters(Platform platform, QueueCatalog catalog, QueueReader r
     private List<RecordHeader> headers(String queue, Range range, long offset) {
         TopicPartition source = Ids.of(range.getPartition());
         return List.of(
-                header(
-                        "topic",
-                        platform.images()
-                                .current()
-                                .topic(source.topicId())
-                                .map(TopicImage::name)
-                                .orElse("")),
+                header("topic", platform.topicName(source.topicId())),
                 header("partition", source.partition()),
                 header("offset", offset),
                 header("group", queue),

@@ -1,8 +1,8 @@
 package io.jofka.node.queues.coordinator;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.model.FailureReason;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.AckResult;
 import io.jofka.node.queues.proto.Exchange;
@@ -24,11 +24,14 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
 
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final int MAX_REASON = 256;
-
     /** A record under a lock. */
     public record Delivery(
-            String topic, TopicPartition partition, LogRecord record, int sizeBytes, Range range, long lockId) {}
+            String topic, TopicPartition partition, LogRecord record, int sizeBytes, Range range, long lockId) {
+        /** A record is a view of its batches, which a slow request must not keep in memory. */
+        public Delivery copy() {
+            return new Delivery(topic, partition, record.copy(), sizeBytes, range, lockId);
+        }
+    }
 
     /** Takes the records of one request. */
     public interface Receiver {
@@ -41,9 +44,9 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
 
     /** Shortens a text to what a queue stores as the reason of a failure. */
     public static String truncateReason(String text) {
-        return text.codePointCount(0, text.length()) <= MAX_REASON
+        return text.codePointCount(0, text.length()) <= FailureReason.MAX_LENGTH
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_REASON));
+                : text.substring(0, text.offsetByCodePoints(0, FailureReason.MAX_LENGTH));
     }
 
     /**
@@ -101,14 +104,11 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
         void deliver(Range range) {
             TopicPartition partition = Ids.of(range.getPartition());
             // the caller's rights were checked for the topics that the queue had then
-            String topic = platform.images()
-                    .current()
-                    .topic(partition.topicId())
-                    .map(TopicImage::name)
-                    .filter(queue.topics()::contains)
-                    .orElse("");
-            isFull |= topic.isEmpty();
-            delivered |= topic.isEmpty();
+            String topic = platform.topicName(partition.topicId());
+            if (!queue.topics().contains(topic)) {
+                isFull = true;
+                delivered = true;
+            }
             long offset = range.getFirst();
             int records = 0;
             long bytes = 0;

@@ -2,6 +2,9 @@ package io.jofka.node.queues.coordinator;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
+import com.google.common.collect.Lists;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -13,8 +16,8 @@ import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
@@ -22,7 +25,6 @@ import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.PartitionProgress;
-import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Start;
@@ -36,14 +38,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,7 +56,7 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     public static final int MAX_NAME = 249;
     public static final int MAX_TOPICS = 1_000;
 
-    private static final int MAX_QUEUES = 5_000;
+    static final int MAX_QUEUES = 5_000;
     private static final int TIMEOUT_MS = QueueCoordination.RETRY_TIMEOUT_MS;
     private static final String BY_DURATION = "by_duration:";
 
@@ -136,12 +137,6 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         var _ = change(name, false, next -> keepRemoved(next.addRemoved(0, source), _ -> true));
     }
 
-    /** By the ids of the schedules. */
-    public Map<Long, ScheduleStatus> scheduleStatuses(QueueRef queue) {
-        return ProblemException.valueOrThrow(queues.describe(queue).join()).getSchedulesList().stream()
-                .collect(Collectors.toMap(ScheduleStatus::getId, one -> one));
-    }
-
     private static void keepRemoved(Definition.Builder queue, Predicate<Source> keeps) {
         List<Source> kept =
                 queue.getRemovedList().stream().filter(keeps).limit(MAX_TOPICS).toList();
@@ -216,58 +211,52 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     }
 
     /** Stores a new revision of a definition. Requests that name it wait until the coordinator has it, and all earlier metadata. */
+    @CanIgnoreReturnValue
     public QueueRef change(String name, boolean creates, Consumer<Definition.Builder> change) {
-        return new QueueRef(
-                name,
-                write(name, (before, revision) -> {
-                            Definition.Builder next = before.map(Definition::toBuilder)
-                                    .or(() -> creates
-                                            ? Optional.of(
-                                                    Definition.newBuilder().setId(revision))
-                                            : Optional.empty())
-                                    .orElseThrow(
-                                            () -> new ProblemException(Fault.UNKNOWN_QUEUE, "The queue was deleted."));
-                            String filter = next.getPush().getWhere();
-                            change.accept(next.setRevision(revision));
-                            if (!filter.isEmpty()
-                                    && !filter.equals(next.getPush().getWhere())) {
-                                next.setFilterChangedMs(platform.clock().wallMs());
-                            }
-                            return Optional.of(next.build());
-                        })
-                        .orElseThrow());
+        Definition.Builder next = Definition.newBuilder();
+        changeTable(QueueCatalog.TABLE, image -> {
+            QueueCatalog.Rows rows = queues.catalog().rows(image);
+            Definition before = rows.byName().get(name);
+            long revision = rows.table().revision() + 1;
+            if (before == null && !creates) {
+                throw new ProblemException(Fault.UNKNOWN_QUEUE, "The queue was deleted.");
+            }
+            next.clear().setId(revision).mergeFrom(Objects.requireNonNullElse(before, Definition.getDefaultInstance()));
+            String filter = next.getPush().getWhere();
+            change.accept(next.setRevision(revision));
+            if (!filter.isEmpty() && !filter.equals(next.getPush().getWhere())) {
+                next.setFilterChangedMs(platform.clock().wallMs());
+            }
+            return Map.of(name, Optional.of(next.build().toByteString()));
+        });
+        return new QueueRef(name, next.build());
     }
 
-    private Optional<Definition> write(
-            String name, BiFunction<Optional<Definition>, Long, Optional<Definition>> change) {
+    /** Repeats the change while others come in between. */
+    void changeTable(String table, Function<ClusterImage, Map<String, Optional<ByteString>>> rows) {
         long deadlineNanos = platform.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         while (true) {
-            QueueCatalog.Rows rows = queues.catalog().rows(platform.images().current());
-            long revision = rows.table().revision();
-            Optional<Definition> next =
-                    change.apply(Optional.ofNullable(rows.byName().get(name)), revision + 1);
+            ClusterImage image = platform.images().current();
             Outcome<Long> outcome = platform.metadata()
                     .tables()
-                    .change(QueueCatalog.TABLE, revision, Map.of(name, next.map(Definition::toByteString)), TIMEOUT_MS)
+                    .change(table, image.table(table).revision(), rows.apply(image), TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .getFirst();
-            if (!(outcome instanceof Outcome.Rejected<Long> rejected)
-                    || rejected.fault() != Fault.PRECONDITION_FAILED) {
+            if (!outcome.isRejectedWith(Fault.PRECONDITION_FAILED)) {
                 var _ = valueOrThrow(outcome);
-                return next;
-            } else if (platform.clock().nanos() - deadlineNanos > 0 || !catchUp()) {
+                return;
+            } else if (platform.clock().nanos() - deadlineNanos > 0) {
                 throw new ProblemException(Fault.OVERLOADED, "Too many queues are being changed at the same time.");
             }
+            catchUp();
         }
     }
 
-    private boolean catchUp() {
-        try {
-            return platform.images().catchUp(TIMEOUT_MS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
+    /** Returns when this node knows all metadata from before the call, and so no longer takes itself for a leader that was replaced. */
+    public void catchUp() {
+        if (!platform.images().catchUp(TIMEOUT_MS)) {
+            throw new ProblemException(Fault.NOT_CONTROLLER, "No controller answers.");
         }
     }
 
@@ -285,11 +274,11 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     }
 
     /** Raises the metadata level before a feature is used that older coordinators would ignore. */
-    public void requireUpgradedNodes() {
-        if (platform.images().current().metadataLevel() < MetadataRecord.Feature.SCHEDULES_LEVEL) {
+    public void requireLevel(int level) {
+        if (platform.images().current().metadataLevel() < level) {
             var _ = valueOrThrow(platform.metadata()
                     .cluster()
-                    .raiseLevel(MetadataRecord.Feature.SCHEDULES_LEVEL, TIMEOUT_MS)
+                    .raiseLevel(level, TIMEOUT_MS)
                     .join()
                     .outcomes()
                     .getFirst());
@@ -301,29 +290,28 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
     }
 
     /** Throws a problem if consumers of the Kafka protocol use the queue. */
-    public void requireNoMembers(QueueRef queue) {
-        int members = valueOrThrow(queues.describe(queue).join()).getMembersCount();
-        if (members > 0) {
-            throw new ProblemException(Fault.NON_EMPTY_GROUP, "The queue has " + members + " share consumers.");
+    @CanIgnoreReturnValue
+    public Description requireNoMembers(QueueRef queue) {
+        Description known = queues.describe(queue);
+        if (known.getMembersCount() > 0) {
+            throw new ProblemException(
+                    Fault.NON_EMPTY_GROUP, "The queue has " + known.getMembersCount() + " share consumers.");
         }
+        return known;
     }
 
     /** Keeps the configuration, as Kafka does. */
     @Override
     public CompletableFuture<Outcome<Boolean>> delete(String name) {
-        return delete(name, Set.of());
+        return delete(name, List.of());
     }
 
-    public CompletableFuture<Outcome<Boolean>> delete(String name, Set<String> configKeys) {
+    public CompletableFuture<Outcome<Boolean>> delete(String name, List<String> configKeys) {
         return audited("deleteQueue", name, "", () -> {
-            requireNoMembers(queues.catalog().get(name));
-            var _ = write(name, (_, _) -> Optional.empty());
-            configure(
-                    name,
-                    configKeys.stream()
-                            .map(key -> new ConfigOp(ConfigOp.Kind.DELETE, key, ""))
-                            .toList(),
-                    false);
+            QueueRef queue = queues.catalog().get(name);
+            new DeletedQueues(this).remember(queue, requireNoMembers(queue));
+            changeTable(QueueCatalog.TABLE, _ -> Map.of(name, Optional.empty()));
+            configure(name, Lists.transform(configKeys, key -> new ConfigOp(ConfigOp.Kind.DELETE, key, "")), false);
             return true;
         });
     }
@@ -338,6 +326,12 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                 .report(operation, "queue " + queue, details, outcome, ChangeAudit::fault);
     }
 
+    /** Like {@link #audited}, but waits for the change, and throws its problem. */
+    @CanIgnoreReturnValue
+    public <T> T runAudited(String operation, String queue, String details, Supplier<T> change) {
+        return valueOrThrow(audited(operation, queue, details, change).join());
+    }
+
     @Override
     public boolean has(String name) {
         return queues.catalog().known(name).isPresent();
@@ -345,23 +339,12 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
 
     @Override
     public CompletableFuture<Outcome<List<Entry>>> listHere() {
-        Map<String, CompletableFuture<Outcome<Description>>> asked = new TreeMap<>();
-        queues.catalog().all().stream()
+        List<QueueRef> here = queues.catalog().all().stream()
                 .filter(queue -> queues.isCoordinatedHere(queue.name()))
-                .forEach(queue -> asked.put(queue.name(), queues.describe(queue)));
-        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-                .thenApply(_ -> QueueCoordination.attempt(() -> {
-                    asked.values()
-                            .removeIf(one ->
-                                    one.join() instanceof Outcome.Rejected<?> no && no.fault() == Fault.UNKNOWN_QUEUE);
-                    return asked.entrySet().stream()
-                            .map(one -> new Entry(
-                                    one.getKey(),
-                                    "share",
-                                    valueOrThrow(one.getValue().join()).getMembersCount() == 0
-                                            ? GroupState.EMPTY
-                                            : GroupState.STABLE))
-                            .toList();
-                }));
+                .toList();
+        return queues.inBackground(() -> queues.describeAll(
+                here,
+                (queue, known) -> new Entry(
+                        queue.name(), "share", known.getMembersCount() == 0 ? GroupState.EMPTY : GroupState.STABLE)));
     }
 }

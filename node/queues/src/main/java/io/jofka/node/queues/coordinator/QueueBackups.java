@@ -8,28 +8,25 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.OpenPage;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
 import io.jofka.node.queues.proto.Schedule;
-import io.jofka.node.queues.proto.ScheduleStatus;
-import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.OptionalLong;
 
 /** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
 public record QueueBackups(QueueAdmin admin) implements QueueStates {
     /** Returns the queues defined in an image, which may belong to another cluster. */
     public static List<QueueRef> in(ClusterImage image) {
         return image.table(QueueCatalog.TABLE).rows().entrySet().stream()
-                .map(row -> new QueueRef(
-                        row.getKey(),
-                        QueueKind.parse(Definition.parser(), row.getValue().toByteArray())))
+                .map(row -> new QueueRef(row.getKey(), Ids.parse(Definition.parser(), row.getValue())))
                 .toList();
     }
 
@@ -63,23 +60,25 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
     }
 
     @Override
-    public List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs) {
-        return admin.queues()
-                .ask(queue.request().setHoldSchedulesMs(holdMs))
-                .getDescription()
-                .getSchedulesList();
+    public List<Schedule> schedules(QueueRef queue) {
+        return new QueueSchedules(admin, queue).all();
     }
 
     @Override
-    public void restore(
-            QueueRef saved,
-            List<String> topics,
-            List<Progress> progress,
-            Function<String, Optional<Long>> savedUntilMs) {
+    public OptionalLong holdSchedules(QueueRef queue, int holdMs) {
+        Reply reply = admin.queues().ask(queue.request().setHoldSchedulesMs(holdMs));
+        return reply.hasFiredSum() ? OptionalLong.of(reply.getFiredSum()) : OptionalLong.empty();
+    }
+
+    @Override
+    public void restoreSchedule(String queue, Schedule saved) {
+        var _ = new QueueSchedules(admin, admin.queues().catalog().get(queue))
+                .change(request -> request.setRestoreSchedule(saved));
+    }
+
+    @Override
+    public void restore(QueueRef saved, List<String> topics, List<Progress> progress) {
         boolean isNew = !admin.has(saved.name());
-        Map<Long, ScheduleStatus> statuses = isNew
-                ? Map.of()
-                : admin.scheduleStatuses(admin.queues().catalog().get(saved.name()));
         if (isNew) {
             admin.requireCreatable(saved.name());
         }
@@ -90,28 +89,20 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                         .clearRevision()
                         .clearSources()
                         .clearSchedules()
+                        .clearHasSchedules()
                         .build());
             }
             List<String> present = new QueueRef(saved.name(), next.build()).topics();
-            for (Schedule one : saved.definition().getSchedulesList()) {
-                boolean fits = next.getSchedulesCount() < Ids.MAX_SCHEDULES
-                        || RestoredSchedules.named(next, one.getName()).isPresent();
-                if (fits && topics.contains(one.getTopic()) && RestoredSchedules.isNewer(next, one)) {
-                    RestoredSchedules.put(next, one);
-                }
-            }
-            RestoredSchedules.continueAfter(
-                    next,
-                    one -> topics.contains(one.getTopic()) ? savedUntilMs.apply(one.getName()) : Optional.empty(),
-                    statuses);
+
             topics.stream()
                     .filter(topic -> !present.contains(topic))
                     .forEach(topic -> next.addSourcesBuilder().setTopic(topic).setSince(next.getRevision()));
         });
         if (!progress.isEmpty()) {
-            Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true).setRestores(true);
-            progress.forEach(one -> seek.addOffsets(admin.seekTo(one.partition(), one.position())));
-            var _ = admin.queues().seek(queue, seek.build());
+            new QueuePositions(admin.queues(), queue)
+                    .restore(progress.stream()
+                            .map(one -> admin.seekTo(one.partition(), one.position()))
+                            .toList());
         }
         progress.forEach(one -> one.open().forEach(page -> restoreOpen(queue, one.partition(), page)));
     }
@@ -128,31 +119,33 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
         }
     }
 
-    /** The definitions of the schedules that write to a topic, without what a restore sets anew. */
-    public static Definition schedules(QueueRef queue, String topic) {
-        Definition.Builder saved = Definition.newBuilder()
-                .addAllDeletedSchedules(queue.definition().getDeletedSchedulesList());
-        queue.definition().getSchedulesList().stream()
-                .filter(one -> one.getTopic().equals(topic))
-                .forEach(one -> saved.addSchedules(one.toBuilder()
-                        .clearBatch()
-                        .clearPrincipals()
-                        .clearClientAddress()
-                        .clearUser()));
-        return saved.build();
+    /** The schedules that a backup has as bytes. */
+    public static List<Schedule> schedules(List<ByteString> saved) {
+        return saved.stream().map(one -> Ids.parse(Schedule.parser(), one)).toList();
+    }
+
+    /** Without what the restore from a folder sets anew. */
+    public static Schedule withoutOwner(Schedule schedule) {
+        return schedule.toBuilder()
+                .clearBatch()
+                .clearPrincipals()
+                .clearClientAddress()
+                .clearUser()
+                .build();
     }
 
     /** The first offset that a saved queue still needs. */
     public static long firstNeeded(long position, List<ByteString> pages) {
         return pages.stream()
-                .flatMap(page -> QueueKind.parse(OpenPage.parser(), page.toByteArray()).getRunsList().stream())
+                .flatMap(page -> Ids.parse(OpenPage.parser(), page).getRunsList().stream())
                 .mapToLong(run -> run.getRange().getFirst())
                 .reduce(position, Math::min);
     }
 
     public static ByteString withoutReasons(ByteString page) {
-        OpenPage.Builder changed = QueueKind.parse(OpenPage.parser(), page.toByteArray()).toBuilder();
+        OpenPage.Builder changed = Ids.parse(OpenPage.parser(), page).toBuilder();
         changed.getRunsBuilderList().forEach(run -> run.getRangeBuilder().clearReason());
+        changed.getOutcomesBuilder().getOutcomesBuilderList().forEach(JobOutcome.Builder::clearReason);
         return changed.build().toByteString();
     }
 }

@@ -11,6 +11,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueSettings;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.rest.Parameters;
@@ -48,8 +49,7 @@ public final class QueueCatalog {
         if (known.table().revision() != table.revision()) {
             known = new Rows(table, new TreeMap<>(), new HashMap<>());
             for (Map.Entry<String, ByteString> row : table.rows().entrySet()) {
-                Definition definition =
-                        QueueKind.parse(Definition.parser(), row.getValue().toByteArray());
+                Definition definition = Ids.parse(Definition.parser(), row.getValue());
                 known.byName().put(row.getKey(), definition);
                 known.names().put(definition.getId(), row.getKey());
             }
@@ -72,14 +72,7 @@ public final class QueueCatalog {
 
     /** Also finds a queue that another node has just created. May block. */
     public Optional<QueueRef> find(String name) {
-        return known(name).or(() -> {
-            try {
-                return images.catchUp(CATCH_UP_MS) ? known(name) : Optional.empty();
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-                return Optional.empty();
-            }
-        });
+        return known(name).or(() -> images.catchUp(CATCH_UP_MS) ? known(name) : Optional.empty());
     }
 
     /** Like {@link #find}, or throws a problem. */
@@ -131,6 +124,10 @@ public final class QueueCatalog {
                         Integer.parseInt(value.apply(QueueConfigs.CONCURRENCY)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE_PERIOD))));
+    }
+
+    public TopicSettings settings(TopicImage topic) {
+        return configs.settings(images.current(), topic.configs());
     }
 
     /** 0 unless only its age makes the topic delete a record. */

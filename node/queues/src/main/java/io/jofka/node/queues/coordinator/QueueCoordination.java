@@ -2,6 +2,7 @@ package io.jofka.node.queues.coordinator;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -14,9 +15,13 @@ import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueAction;
+import io.jofka.node.queues.machine.QueueMachine;
 import io.jofka.node.queues.machine.QueueRecord;
 import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Describe;
@@ -24,10 +29,11 @@ import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.PushStatus;
+import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Scan;
-import io.jofka.node.queues.proto.Seek;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
@@ -37,9 +43,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** This node's access to all queues of the cluster, and its part in coordinating them. Thread-safe. */
 public final class QueueCoordination implements AutoCloseable {
@@ -60,6 +69,10 @@ public final class QueueCoordination implements AutoCloseable {
     private final ScheduledRecords scheduled;
     private final ShardedTopic<Request, QueueRecord> shards;
     private final ShardRouter<Request> router;
+
+    @GuardedBy("this")
+    private CompletableFuture<?> upgrade = CompletableFuture.completedFuture(true);
+
     private volatile Function<String, Optional<PushStatus>> pushes = _ -> Optional.empty();
 
     /** Creates the topic of the shards. */
@@ -109,29 +122,19 @@ public final class QueueCoordination implements AutoCloseable {
     }
 
     private void execute(QueueAction action, Consumer<Request> result) {
+        Consumer<Request.Builder> report = request -> result.accept(request.build());
         switch (action) {
             case QueueAction.ScanLogs(String name, long queue, Scan scan) ->
-                scans.scan(
-                        scan,
-                        found -> result.accept(
-                                newRequest(name, queue).setScanned(found).build()));
-            case QueueAction.CopyDead copy ->
-                threads.execute(() -> result.accept(newRequest(copy.name(), copy.queue())
-                        .setCopied(copy(copy))
-                        .build()));
+                scans.scan(scan, found -> report.accept(newRequest(name, queue).setScanned(found)));
+            case QueueAction.CopyDead(String name, long queue, List<Range> ranges) ->
+                threads.execute(() -> report.accept(newRequest(name, queue).setCopied(copy(name, ranges))));
             case QueueAction.Confirm(String name, long queue, int records) ->
-                result.accept(newRequest(name, queue).setConfirmed(records).build());
-            case QueueAction.Fire fire ->
-                threads.execute(() -> result.accept(newRequest(fire.name(), fire.queue())
-                        .setFired(scheduled.fire(
-                                fire.schedule().toBuilder()
-                                        .setName(fire.name() + "/"
-                                                + fire.schedule().getName())
-                                        .build(),
-                                fire.state()))
-                        .build()));
+                report.accept(newRequest(name, queue).setConfirmed(records));
+            case QueueAction.Fire(String name, long queue, Schedule due) ->
+                threads.execute(() -> report.accept(newRequest(name, queue).setFired(scheduled.fire(name, due))));
             case QueueAction.Report(String name, Description counts, Hold hold) -> {
                 if (isCoordinatedHere(name)) {
+                    var _ = upgrade();
                     monitor.report(name, withPush(name, counts, false));
                     holds.report(name, hold)
                             .filter(before -> before.getRevision() == hold.getRevision()
@@ -144,16 +147,28 @@ public final class QueueCoordination implements AutoCloseable {
         }
     }
 
+    /** Lets queues use their present format as soon as all nodes can read it. */
+    private synchronized CompletableFuture<?> upgrade() {
+        ClusterImage image = platform.images().current();
+        int level = MetadataRecord.Feature.OUTCOMES_LEVEL;
+        if (upgrade.isDone()
+                && image.metadataLevel() < level
+                && MetadataLevel.upgradeBlocker(image, level).isEmpty()) {
+            upgrade = platform.metadata().cluster().raiseLevel(level, RETRY_TIMEOUT_MS);
+        }
+        return upgrade;
+    }
+
     private static Request.Builder newRequest(String name, long queue) {
         return Request.newBuilder().setName(name).setQueue(queue);
     }
 
     /** Returns a result even after a bug, because the queue starts no further copy until it has one. */
-    private Copied copy(QueueAction.CopyDead action) {
+    private Copied copy(String queue, List<Range> ranges) {
         try {
-            return deadLetters.copy(action);
+            return deadLetters.copy(queue, ranges);
         } catch (RuntimeException bug) {
-            LOG.log(System.Logger.Level.ERROR, "Dead records of " + action.name() + " cannot be copied", bug);
+            LOG.log(System.Logger.Level.ERROR, "Dead records of " + queue + " cannot be copied", bug);
             return Copied.newBuilder()
                     .setProblem("Copying to the dead-letter topic has failed; see the log.")
                     .build();
@@ -162,30 +177,26 @@ public final class QueueCoordination implements AutoCloseable {
 
     private CompletableFuture<Outcome<?>> askHere(TopicPartition shard, Request request, int timeoutMs) {
         CompletableFuture<Outcome<?>> response = shards.localCoordinators().ask(shard, request, timeoutMs);
-        return !request.hasDescribe()
-                ? response
-                : response.thenApply(outcome -> outcome.map(value -> {
-                    Reply reply = (Reply) value;
-                    return reply.toBuilder()
-                            .setDescription(withPush(
-                                    request.getName(),
-                                    reply.getDescription(),
-                                    request.getDescribe().getAttempts()))
-                            .build();
-                }));
+        boolean withAttempts = request.getDescribe().getAttempts();
+        UnaryOperator<Reply> complete = reply -> reply.toBuilder()
+                .setDescription(withPush(request.getName(), reply.getDescription(), withAttempts))
+                .build();
+        return request.hasDescribe()
+                ? response.thenApply(outcome -> outcome.map(Reply.class::cast).map(complete))
+                : response;
     }
 
-    /** A push that is stopped blocks its queue. */
+    /** Adds what only the worker of a push knows. A push that is stopped or disabled blocks its queue. */
     private Description withPush(String queue, Description known, boolean withAttempts) {
-        return pushes.apply(queue)
-                .map(push -> known.toBuilder()
-                        .setPush(
-                                withAttempts
-                                        ? push.toBuilder()
-                                        : push.toBuilder().clearAttempts())
-                        .setBlocked(known.getBlocked().isEmpty() ? push.getStopped() : known.getBlocked())
-                        .build())
-                .orElse(known);
+        if (!known.hasPush()) {
+            return known;
+        }
+        PushStatus.Builder push = pushes.apply(queue).map(PushStatus::toBuilder).orElseGet(PushStatus::newBuilder);
+        (withAttempts ? push : push.clearAttempts()).mergeFrom(known.getPush());
+        return known.toBuilder()
+                .setPush(push)
+                .setBlocked(known.getBlocked().isEmpty() ? push.getStopped() : known.getBlocked())
+                .build();
     }
 
     /** Adds the state of the webhooks that this node calls to descriptions. */
@@ -196,7 +207,9 @@ public final class QueueCoordination implements AutoCloseable {
     /** Sends a request to the coordinator, and repeats it while that moves. The future never fails. */
     public CompletableFuture<Outcome<Reply>> askAsync(Request.Builder request) {
         return router.ask(request.build(), request.getExchange().getWaitMs() + RETRY_TIMEOUT_MS)
-                .thenApply(outcome -> outcome.map(Reply.class::cast));
+                .thenApply(outcome -> outcome.isRejectedWith(Fault.NOT_IMPLEMENTED)
+                        ? Outcome.rejected(Fault.COORDINATOR_NOT_AVAILABLE, QueueMachine.OTHER_VERSION)
+                        : outcome.map(Reply.class::cast));
     }
 
     /** Waits for the reply, or throws a problem. Records that are locked too late for the caller are given back. */
@@ -211,17 +224,6 @@ public final class QueueCoordination implements AutoCloseable {
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a request to a coordinator must have an outcome", bug.getCause());
         }
-    }
-
-    /** Moves the positions of a queue, after retention has stopped at the new ones. Throws a problem. */
-    public Reply seek(QueueRef queue, Seek seek) {
-        holds.holdForReopening(
-                queue,
-                seek.getOffsetsList().stream()
-                        .map(to -> Ids.offset(
-                                Ids.of(to.getPartition()), to.getStart().getOffset()))
-                        .toList());
-        return ask(queue.request().setSeek(seek));
     }
 
     private void giveBack(Request.Builder request, Outcome<Reply> late) {
@@ -251,20 +253,26 @@ public final class QueueCoordination implements AutoCloseable {
         }
     }
 
-    public CompletableFuture<Outcome<Description>> describe(QueueRef queue) {
-        return askAsync(queue.request().setDescribe(Describe.getDefaultInstance()))
-                .thenApply(outcome -> outcome.map(Reply::getDescription));
+    public Description describe(QueueRef queue) {
+        return ask(queue.request().setDescribe(Describe.getDefaultInstance())).getDescription();
+    }
+
+    /** Asks all coordinators at once, and leaves out the queues that are deleted meanwhile. Blocks, and throws problems. */
+    public <T> List<T> describeAll(List<QueueRef> all, BiFunction<QueueRef, Description, T> convert) {
+        List<CompletableFuture<Outcome<Reply>>> asked = all.stream()
+                .map(queue -> askAsync(queue.request().setDescribe(Describe.getDefaultInstance())))
+                .toList();
+        return IntStream.range(0, all.size())
+                .filter(i -> !asked.get(i).join().isRejectedWith(Fault.UNKNOWN_QUEUE))
+                .mapToObj(i -> convert.apply(
+                        all.get(i), valueOrThrow(asked.get(i).join()).getDescription()))
+                .toList();
     }
 
     /** Asks the leader how many records a partition has beyond the end that the coordinator knows. May block. */
     public long countBeyondKnownEnd(PartitionProgress progress, boolean readCommitted) {
         TopicPartition partition = Ids.of(progress.getPartition());
-        boolean hasLeader = platform.images()
-                .current()
-                .partition(partition)
-                .filter(known -> known.leader() >= 0)
-                .isPresent();
-        return hasLeader
+        return platform.leader(partition) >= 0
                         && platform.partitions().offsets().offsets(partition, -1)
                                 instanceof Outcome.Ok<PartitionOffsets>(PartitionOffsets now)
                 ? OffsetGaps.used(
@@ -281,6 +289,7 @@ public final class QueueCoordination implements AutoCloseable {
                 instanceof ShardLocation.Nowhere(Fault fault, String detail)) {
             throw new ProblemException(fault, detail);
         }
+        var _ = upgrade().join();
     }
 
     /** -1 if it has none at the moment. */

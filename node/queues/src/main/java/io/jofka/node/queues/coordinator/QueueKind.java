@@ -1,7 +1,5 @@
 package io.jofka.node.queues.coordinator;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
@@ -17,6 +15,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.TopicNames;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueAction;
 import io.jofka.node.queues.machine.QueueLimits;
 import io.jofka.node.queues.machine.QueueMachine;
@@ -44,14 +43,6 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
         implements ShardKind<Request, QueueRecord>, ShardCodec<QueueRecord>, ShardWire<Request> {
     private static final Network.Call CALL = new Network.Call("QUEUE", Network.Lane.BULK);
     private static final int MAX_WAITING = 50_000;
-
-    static <M> M parse(Parser<M> parser, byte[] bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new UnreadableData("not a message of queues: " + e.getMessage());
-        }
-    }
 
     @Override
     public String topic() {
@@ -98,10 +89,15 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
         return false;
     }
 
-    /** A second redrive or reset could undo what workers did after the first one. */
+    /** A second redrive, reset or rewind could repeat what workers did after the first one. */
     @Override
     public RetryRule<Outcome<?>> retries(Request request) {
-        return new ShardRetries(request.hasRedrive() || request.hasSeek() ? Set.of() : Set.of(Fault.OUTCOME_UNKNOWN));
+        boolean isUnsafe = request.getCommand().getJobs().getStatesCount() > 0
+                || request.hasSeek()
+                || request.hasRestorePositions()
+                || request.getUpdateSchedule().hasRewindToMs()
+                || request.hasRestoreSchedule();
+        return new ShardRetries(isUnsafe ? Set.of() : Set.of(Fault.OUTCOME_UNKNOWN));
     }
 
     @Override
@@ -139,8 +135,8 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
 
     @Override
     public QueueRecord record(byte[] key, byte @Nullable [] value) {
-        StoredKey parsedKey = parse(StoredKey.parser(), key);
-        StoredValue parsed = value == null ? null : parse(StoredValue.parser(), value);
+        StoredKey parsedKey = Ids.parse(StoredKey.parser(), key);
+        StoredValue parsed = value == null ? null : Ids.parse(StoredValue.parser(), value);
         if (parsedKey.getKindCase() == StoredKey.KindCase.KIND_NOT_SET
                 || (parsed != null
                         && parsed.getKindCase().getNumber()
@@ -163,25 +159,23 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
 
     @Override
     public byte[] bytes(Outcome<?> outcome) {
-        return switch (outcome) {
-            case Outcome.Ok<?> ok -> ((Reply) ok.value()).toByteArray();
-            case Outcome.Rejected<?> no ->
-                Reply.newBuilder()
+        Reply reply = outcome.fold(
+                Reply.class::cast,
+                no -> Reply.newBuilder()
                         .setFault(no.fault().name())
                         .setDetail(no.detail())
-                        .build()
-                        .toByteArray();
-        };
+                        .build());
+        return reply.toByteArray();
     }
 
     @Override
     public Request request(byte[] bytes) {
-        return parse(Request.parser(), bytes);
+        return Ids.parse(Request.parser(), bytes);
     }
 
     @Override
     public Outcome<?> outcome(Request request, byte[] bytes) {
-        Reply reply = parse(Reply.parser(), bytes);
+        Reply reply = Ids.parse(Reply.parser(), bytes);
         return reply.getFault().isEmpty()
                 ? new Outcome.Ok<>(reply)
                 : Outcome.rejected(Fault.named(reply.getFault()).orElse(Fault.INTERNAL), reply.getDetail());

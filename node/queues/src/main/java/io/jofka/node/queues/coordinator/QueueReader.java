@@ -73,18 +73,13 @@ public final class QueueReader {
      * @param batchEpoch the leader epoch of all of them; -1 if there are none
      * @param otherwise what is at the offsets between them
      */
-    private record Chunk(
-            TopicPartition partition,
-            int leaderEpoch,
-            long readNanos,
-            long first,
-            long next,
-            List<LogRecord> records,
-            int batchEpoch,
-            Found otherwise,
-            long bytes) {
-        boolean has(TopicPartition other, long offset) {
-            return offset >= first && offset < next && partition.equals(other);
+    private record Chunk(long first, long next, List<LogRecord> records, int batchEpoch, Found otherwise, long bytes) {
+        static Chunk filled(long first, long next, Found all) {
+            return new Chunk(first, next, List.of(), -1, all, 0);
+        }
+
+        boolean has(long offset) {
+            return offset >= first && offset < next;
         }
 
         Found at(long offset) {
@@ -103,15 +98,18 @@ public final class QueueReader {
         }
     }
 
+    private record Cached(TopicPartition partition, int leaderEpoch, long readNanos, Chunk chunk) {}
+
     private final FetchService log;
     private final OffsetService offsets;
     private final MetadataImages images;
     private final Clock clock;
+
     /** From where a partition can be read without the object store. */
     private final ToLongFunction<TopicPartition> localStarts;
 
     @GuardedBy("this")
-    private final ArrayDeque<Chunk> newestFirst = new ArrayDeque<>();
+    private final ArrayDeque<Cached> newestFirst = new ArrayDeque<>();
 
     @GuardedBy("this")
     private long cachedBytes;
@@ -144,7 +142,7 @@ public final class QueueReader {
 
         public Found read(TopicPartition partition, Range range, long offset) {
             Chunk chunk = last.get(partition);
-            if (chunk == null || !chunk.has(partition, offset)) {
+            if (chunk == null || !chunk.has(offset)) {
                 last.values().removeIf(known -> !known.records().isEmpty());
                 chunk = chunk(partition, offset, Math.clamp(range.getBytes(), MIN_FETCH_BYTES, MAX_FETCH_BYTES));
                 last.put(partition, chunk);
@@ -169,20 +167,20 @@ public final class QueueReader {
         if (cached != null && isInLog(partition, offset)) {
             return cached;
         }
-        Chunk chunk = fetch(
-                new Chunk(partition, epoch, nowNanos, offset, offset, List.of(), -1, new Found.Removed(), 0), maxBytes);
+        Chunk chunk = fetch(partition, offset, maxBytes);
         if (chunk.records().size() > 1 && chunk.bytes() <= MAX_CACHED_BYTES / 2) {
-            keep(chunk);
+            keep(new Cached(partition, epoch, nowNanos, chunk));
         }
         return chunk;
     }
 
     private synchronized @Nullable Chunk cached(TopicPartition partition, long offset, int epoch, long nowNanos) {
-        for (Chunk chunk : newestFirst) {
-            if (chunk.has(partition, offset)
-                    && chunk.leaderEpoch() == epoch
-                    && nowNanos - chunk.readNanos() < CACHED_NANOS) {
-                return chunk;
+        for (Cached one : newestFirst) {
+            if (one.chunk.has(offset)
+                    && one.partition.equals(partition)
+                    && one.leaderEpoch == epoch
+                    && nowNanos - one.readNanos < CACHED_NANOS) {
+                return one.chunk;
             }
         }
         return null;
@@ -194,13 +192,13 @@ public final class QueueReader {
                 && offset >= known.logStartOffset();
     }
 
-    private synchronized void keep(Chunk chunk) {
-        newestFirst.addFirst(chunk);
-        cachedBytes += chunk.bytes();
+    private synchronized void keep(Cached newest) {
+        newestFirst.addFirst(newest);
+        cachedBytes += newest.chunk.bytes();
         while (cachedBytes > MAX_CACHED_BYTES
                 || newestFirst.size() > MAX_CACHED_CHUNKS
-                || chunk.readNanos() - newestFirst.getLast().readNanos() > CACHED_NANOS) {
-            cachedBytes -= newestFirst.removeLast().bytes();
+                || newest.readNanos - newestFirst.getLast().readNanos > CACHED_NANOS) {
+            cachedBytes -= newestFirst.removeLast().chunk.bytes();
         }
     }
 
@@ -249,38 +247,36 @@ public final class QueueReader {
         };
     }
 
-    private Chunk fetch(Chunk empty, int maxBytes) {
-        FetchOutcome outcome = fetch(log, empty.partition(), empty.first(), maxBytes);
+    private Chunk fetch(TopicPartition partition, long first, int maxBytes) {
+        FetchOutcome outcome = fetch(log, partition, first, maxBytes);
         try {
             if (outcome instanceof FetchOutcome.Data data && !data.slice().isEmpty()) {
-                return decode(empty, data.slice().toBuffer());
+                return decode(first, data.slice().toBuffer());
             }
-            Found absent = absent(outcome, empty.first());
-            if (absent instanceof Found.Unavailable why) {
-                return filled(
-                        empty,
-                        why.fault() == Fault.REMOTE_UNAVAILABLE
-                                ? Math.max(empty.first() + 1, localStarts.applyAsLong(empty.partition()))
-                                : Long.MAX_VALUE,
-                        absent);
+            Found absent = absent(outcome, first);
+            long next = first + 1;
+            if (absent instanceof Found.Unavailable(Fault fault, String _)) {
+                next = fault == Fault.REMOTE_UNAVAILABLE
+                        ? Math.max(next, localStarts.applyAsLong(partition))
+                        : Long.MAX_VALUE;
             }
-            return filled(empty, empty.first() + 1, absent);
+            return Chunk.filled(first, next, absent);
         } catch (StorageFailure | BadBatch failure) {
             Found damaged = new Found.Unavailable(Fault.RECORDS_DAMAGED, String.valueOf(failure.getMessage()));
-            return filled(empty, Long.MAX_VALUE, damaged);
+            return Chunk.filled(first, Long.MAX_VALUE, damaged);
         } finally {
             FetchOutcome.close(List.of(outcome));
         }
     }
 
-    private static Chunk decode(Chunk empty, ByteBuffer batches) {
+    private static Chunk decode(long first, ByteBuffer batches) {
         List<LogRecord> records = new ArrayList<>();
-        long next = empty.first();
+        long next = first;
         long bytes = batches.remaining();
         int epoch = -1;
         for (BatchReader batch : BatchSequence.of(batches, INFLATION)) {
             BatchHeader header = batch.header();
-            if (next > empty.first() && (bytes > 2L * MAX_FETCH_BYTES || header.leaderEpoch() != epoch)) {
+            if (next > first && (bytes > 2L * MAX_FETCH_BYTES || header.leaderEpoch() != epoch)) {
                 break;
             }
             epoch = header.leaderEpoch();
@@ -291,29 +287,15 @@ public final class QueueReader {
                 }
                 next = header.nextOffset();
             } catch (BadBatch failure) {
-                if (next == empty.first() && header.baseOffset() <= next) {
+                if (next == first && header.baseOffset() <= next) {
                     Found undecodable = new Found.Undecodable(String.valueOf(failure.getMessage()));
-                    return filled(empty, header.nextOffset(), undecodable);
+                    return Chunk.filled(first, header.nextOffset(), undecodable);
                 }
                 next = header.baseOffset();
                 break;
             }
         }
-        return new Chunk(
-                empty.partition(),
-                empty.leaderEpoch(),
-                empty.readNanos(),
-                empty.first(),
-                next,
-                records,
-                epoch,
-                new Found.Removed(),
-                bytes);
-    }
-
-    private static Chunk filled(Chunk empty, long next, Found all) {
-        return new Chunk(
-                empty.partition(), empty.leaderEpoch(), empty.readNanos(), empty.first(), next, List.of(), -1, all, 0);
+        return new Chunk(first, next, records, epoch, new Found.Removed(), bytes);
     }
 
     private static int sizeOf(LogRecord record) {

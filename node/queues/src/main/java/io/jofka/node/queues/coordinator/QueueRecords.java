@@ -92,7 +92,9 @@ public record QueueRecords(Platform platform, QueueCoordination queues, QueueRef
     }
 
     /** The offsets from the first open transaction to the end of the partition, which the queue cannot take yet. */
-    public record Uncommitted(long first, long end) {}
+    public record Uncommitted(long first, long end) {
+        public static final Uncommitted NONE = new Uncommitted(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
 
     public Uncommitted uncommitted(TopicPartition partition) {
         // in this order, so that records which arrive in between do not look uncommitted

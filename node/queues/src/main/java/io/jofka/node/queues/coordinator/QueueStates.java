@@ -2,10 +2,9 @@ package io.jofka.node.queues.coordinator;
 
 import com.google.protobuf.ByteString;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.queues.proto.Schedule;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.OptionalLong;
 
 /** What backups need of a cluster's queues. Thread-safe; blocks, and throws problems. */
 public interface QueueStates {
@@ -18,18 +17,17 @@ public interface QueueStates {
     /** Each record has a state that it had during the call. */
     Progress save(QueueRef queue, TopicPartition partition);
 
-    /** No schedule of the queue begins to fire for this time; 0 ends that. */
-    List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs);
+    List<Schedule> schedules(QueueRef queue);
 
     /**
-     * Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress.
-     *
-     * @param savedUntilMs maps the name of a schedule to the time up to which the topics have its records; empty
-     *     for one that stays as it is
+     * No schedule of the queue begins to fire for this time; 0 ends that. Returns a number that changes when one has fired, or nothing
+     * while a record is on its way.
      */
-    void restore(
-            QueueRef saved,
-            List<String> topics,
-            List<Progress> progress,
-            Function<String, Optional<Long>> savedUntilMs);
+    OptionalLong holdSchedules(QueueRef queue, int holdMs);
+
+    /** Creates a paused queue as it was saved, without its schedules, or adds the topics to the existing one, and sets their progress. */
+    void restore(QueueRef saved, List<String> topics, List<Progress> progress);
+
+    /** Lets a schedule continue after its saved records, with the rights that it had. */
+    void restoreSchedule(String queue, Schedule saved);
 }

@@ -60,7 +60,7 @@ public final class RecordHolds implements AutoCloseable {
 
     void serve() {
         platform.net().serve(REOPEN, (_, request) -> {
-            addPending(QueueKind.parse(Hold.parser(), request));
+            addPending(Ids.parse(Hold.parser(), request));
             return CompletableFuture.completedFuture(new byte[0]);
         });
         platform.net()
@@ -128,16 +128,15 @@ public final class RecordHolds implements AutoCloseable {
                         Collectors.mapping(queue -> queue.definition().getId(), Collectors.toSet())))
                 .forEach((node, ids) -> fetchHolds(node).getHoldsList().stream()
                         .filter(hold -> ids.contains(hold.getQueue()))
-                        .forEach(hold -> next.put(
-                                hold.getQueue(),
-                                new Known(
-                                        nowNanos,
-                                        hold.getRevision(),
-                                        hold.getFromList().stream()
-                                                .collect(Collectors.toMap(
-                                                        from -> Ids.of(from.getPartition()), Offset::getOffset))))));
+                        .forEach(hold ->
+                                next.put(hold.getQueue(), new Known(nowNanos, hold.getRevision(), offsets(hold)))));
         known = next;
         return POLL_MS;
+    }
+
+    private static Map<TopicPartition, Long> offsets(Hold hold) {
+        return hold.getFromList().stream()
+                .collect(Collectors.toMap(from -> Ids.of(from.getPartition()), Offset::getOffset));
     }
 
     private Holds fetchHolds(int node) {
@@ -148,7 +147,7 @@ public final class RecordHolds implements AutoCloseable {
                 ? localHolds()
                 : platform.net()
                         .call(node, CALL, new byte[0], POLL_MS)
-                        .thenApply(bytes -> QueueKind.parse(Holds.parser(), bytes))
+                        .thenApply(bytes -> Ids.parse(Holds.parser(), bytes))
                         .exceptionally(_ -> Holds.getDefaultInstance())
                         .join();
     }
@@ -157,9 +156,8 @@ public final class RecordHolds implements AutoCloseable {
     public long heldFrom(TopicPartition partition) {
         ClusterImage image = platform.images().current();
         long from = Long.MAX_VALUE;
-        for (QueueRef queue : readers(image)
-                .getOrDefault(
-                        image.topic(partition.topicId()).map(TopicImage::name).orElse(""), List.of())) {
+        String topic = image.topic(partition.topicId()).map(TopicImage::name).orElse("");
+        for (QueueRef queue : readers(image).getOrDefault(topic, List.of())) {
             Known hold = known.get(queue.definition().getId());
             long since = queue.definition().getSourcesList().stream()
                     .mapToLong(Source::getSince)

@@ -2,8 +2,6 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.common.Network;
-import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
@@ -37,17 +35,15 @@ final class ScanCalls {
                 .serve(
                         CALL,
                         (_, bytes) -> CompletableFuture.completedFuture(
-                                here.scan(QueueKind.parse(Scan.parser(), bytes)).toByteArray()));
+                                here.scan(Ids.parse(Scan.parser(), bytes)).toByteArray()));
     }
 
     /** Reports each partition once. Failures are reported after a pause, since the next attempt follows at once. */
     void scan(Scan scan, Consumer<ScanResult> results) {
-        ClusterImage image = platform.images().current();
+
         Map<Integer, Scan.Builder> byLeader = new HashMap<>();
         for (ScanPosition position : scan.getPositionsList()) {
-            int leader = image.partition(Ids.of(position.getPartition()))
-                    .map(PartitionImage::leader)
-                    .orElse(-1);
+            int leader = platform.leader(Ids.of(position.getPartition()));
             byLeader.computeIfAbsent(leader, _ -> scan.toBuilder().clearPositions())
                     .addPositions(position);
         }
@@ -66,7 +62,7 @@ final class ScanCalls {
                 ? CompletableFuture.supplyAsync(() -> here.scan(scan), threads)
                 : platform.net()
                         .call(leader, CALL, scan.toByteArray(), scan.getWaitMs() + GRACE_MS)
-                        .thenApply(bytes -> QueueKind.parse(ScanResult.parser(), bytes));
+                        .thenApply(bytes -> Ids.parse(ScanResult.parser(), bytes));
     }
 
     private static ScanResult failed(Scan scan, String problem) {

@@ -16,6 +16,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Fired;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleState;
@@ -32,14 +33,18 @@ import java.util.concurrent.atomic.LongAdder;
 public record ScheduledRecords(Platform platform, LongAdder produced) {
     public static final String DUE_TIME_HEADER = "jofka-scheduled-at";
 
+    /** Follows the due time if a rewind repeats that. */
+    public static final String RESENT_HEADER = "jofka-resent-at";
+
     private static final ProduceService.ProduceOptions OPTIONS =
             new ProduceService.ProduceOptions(ProduceService.Acks.ALL, 10_000, false);
 
-    Fired fire(Schedule schedule, ScheduleState state) {
-        Fired.Builder result = Fired.newBuilder().setSchedule(schedule.getId());
+    Fired fire(String queue, Schedule schedule) {
+        Fired.Builder result =
+                Fired.newBuilder().setSchedule(schedule.getName()).setAttempt(schedule.getState());
         try {
-            return (state.hasProducerId()
-                            ? result.setProblem(produce(schedule, state))
+            return (schedule.getState().hasProducerId()
+                            ? produce(queue, schedule, result)
                             : result.setProducerId(
                                     valueOrThrow(platform.producerIds().next().join())))
                     .build();
@@ -52,37 +57,44 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
         }
     }
 
-    /** Returns why it has failed, or empty. */
-    private String produce(Schedule schedule, ScheduleState state) {
+    private Fired.Builder produce(String queue, Schedule schedule, Fired.Builder result) {
         TopicImage topic = TopicLookup.find(platform.images(), schedule.getTopic());
         if (!new RunAsIdentity(platform, schedule.getPrincipalsList(), schedule.getClientAddress(), schedule.getUser())
                 .permits(AclOperation.WRITE, ResourceType.TOPIC, topic.name())) {
-            return schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.";
+            return result.setProblem(schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.");
         }
         if (BackupKeys.isBeingRestored(topic.configs())) {
-            return "Its topic is being restored.";
+            return result.setProblem("Its topic is being restored.");
         }
         TopicPartition partition = new TopicPartition(
-                topic.id(), state.getPartition() % topic.partitions().size());
+                topic.id(),
+                schedule.getState().getPartition() % topic.partitions().size());
         return switch (platform.internalProduce()
-                .produce(partition, batch(schedule, state), OPTIONS)
+                .produce(partition, batch(queue, schedule), OPTIONS)
                 .join()) {
-            case ProduceOutcome.Appended _ -> {
+            case ProduceOutcome.Appended appended -> {
                 produced.increment();
-                yield "";
+                yield result.setJob(Ids.offset(partition, appended.baseOffset()));
             }
-            case ProduceOutcome.Rejected rejected -> "The topic rejects the record. " + rejected.detail();
-            case ProduceOutcome.Unknown unknown -> "The record was not acknowledged. " + unknown.detail();
+            case ProduceOutcome.Rejected rejected ->
+                result.setProblem("The topic rejects the record. " + rejected.detail());
+            case ProduceOutcome.Unknown unknown ->
+                result.setProblem("The record was not acknowledged. " + unknown.detail());
         };
     }
 
-    private ByteBuffer batch(Schedule schedule, ScheduleState state) {
+    private ByteBuffer batch(String queue, Schedule schedule) {
+        ScheduleState state = schedule.getState();
         LogRecord record = BatchReader.of(ByteBuffer.wrap(schedule.getBatch().toByteArray()), 0, QueueReader.INFLATION)
                 .toList()
                 .getFirst();
         List<RecordHeader> headers = new ArrayList<>(record.headers());
-        headers.add(new RecordHeader("jofka-schedule", StandardCharsets.UTF_8.encode(schedule.getName())));
+        headers.add(
+                new RecordHeader("jofka-schedule", StandardCharsets.UTF_8.encode(queue + "/" + schedule.getName())));
         headers.add(new RecordHeader(DUE_TIME_HEADER, DueTime.value(state.getPendingMs())));
+        if (state.getResentMs() > 0) {
+            headers.add(new RecordHeader(RESENT_HEADER, DueTime.value(state.getResentMs())));
+        }
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
         builder.append(platform.clock().wallMs(), record.key(), record.value(), headers);
         ByteBuffer batch = builder.build(0, -1);

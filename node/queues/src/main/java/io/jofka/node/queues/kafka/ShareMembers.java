@@ -1,9 +1,6 @@
 package io.jofka.node.queues.kafka;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
@@ -23,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
@@ -65,14 +63,11 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
                         .setRack(Objects.requireNonNullElse(request.rackId(), "")));
         return new HandlerReply.Later(admin.queues()
                 .inBackground(() -> send(request.groupId(), heartbeat, call))
-                .thenApply(outcome -> new HandlerReply.Now(
-                        switch (outcome) {
-                            case Outcome.Ok<Member>(Member member) -> response(request, member);
-                            case Outcome.Rejected<Member> no ->
-                                new ShareGroupHeartbeatResponseData()
-                                        .setErrorCode(ShareApis.code(no))
-                                        .setErrorMessage(no.detail());
-                        })));
+                .thenApply(outcome -> new HandlerReply.Now(outcome.fold(
+                        member -> response(request, member),
+                        no -> new ShareGroupHeartbeatResponseData()
+                                .setErrorCode(ShareApis.code(no))
+                                .setErrorMessage(no.detail())))));
     }
 
     private static Optional<String> malformed(ShareGroupHeartbeatRequestData request, List<String> topics) {
@@ -155,31 +150,26 @@ record ShareMembers(MetadataImages images, QueueAdmin admin) {
             return CompletableFuture.completedFuture(group.setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
         }
         QueueCoordination queues = admin.queues();
-        return queues.inBackground(() -> valueOrThrow(
-                                queues.describe(queues.catalog().get(name)).join())
-                        .getMembersList())
-                .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Rejected<?> no ->
-                        group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail());
-                    case Outcome.Ok<List<Member>>(List<Member> members) ->
-                        members.stream()
-                                        .flatMap(member -> member.getTopicsList().stream())
-                                        .distinct()
-                                        .allMatch(topic -> call.permits(ResourceType.TOPIC, topic))
-                                ? described(group, members)
-                                        .setAuthorizedOperations(
-                                                AuthorizedOperations.ofGroup(withOperations, call, name))
-                                : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
-                                        .setErrorMessage("The group has topics that the client may not describe.");
-                });
+        return queues.inBackground(
+                        () -> queues.describe(queues.catalog().get(name)).getMembersList())
+                .thenApply(outcome -> outcome.fold(
+                        members -> described(group, members, withOperations, call),
+                        no -> group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail())));
     }
 
-    private DescribedGroup described(DescribedGroup group, List<Member> members) {
+    private DescribedGroup described(
+            DescribedGroup group, List<Member> members, boolean withOperations, RequestContext call) {
+        Stream<String> topics = members.stream().flatMap(member -> member.getTopicsList().stream());
+        if (!topics.distinct().allMatch(topic -> call.permits(ResourceType.TOPIC, topic))) {
+            return group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                    .setErrorMessage("The group has topics that the client may not describe.");
+        }
         int epoch = members.stream().mapToInt(Member::getEpoch).max().orElse(0);
         return group.setGroupState(members.isEmpty() ? "Empty" : "Stable")
                 .setGroupEpoch(epoch)
                 .setAssignmentEpoch(epoch)
                 .setAssignorName("simple")
+                .setAuthorizedOperations(AuthorizedOperations.ofGroup(withOperations, call, group.groupId()))
                 .setMembers(members.stream().map(this::described).toList());
     }
 

@@ -1,9 +1,6 @@
 package io.jofka.node.queues.kafka;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
@@ -13,6 +10,7 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueuePositions;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.PartitionProgress;
@@ -26,6 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -59,11 +59,11 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         if (!call.permits(ResourceType.GROUP, asked.groupId())) {
             return CompletableFuture.completedFuture(group.setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
         }
-        return admin.queues().inBackground(() -> topics(asked, call)).thenApply(outcome -> switch (outcome) {
-            case Outcome.Ok<List<DescribeShareGroupOffsetsResponseTopic>> ok -> group.setTopics(ok.value());
-            case Outcome.Rejected<?> no ->
-                group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail());
-        });
+        return admin.queues()
+                .inBackground(() -> topics(asked, call))
+                .thenApply(outcome -> outcome.fold(
+                        group::setTopics,
+                        no -> group.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail())));
     }
 
     private List<DescribeShareGroupOffsetsResponseTopic> topics(
@@ -71,8 +71,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         QueueCoordination queues = admin.queues();
         Map<String, Map<Integer, PartitionProgress>> known = new TreeMap<>();
         queues.catalog().find(asked.groupId()).ifPresent(queue -> {
-            for (PartitionProgress progress :
-                    valueOrThrow(queues.describe(queue).join()).getPartitionsList()) {
+            for (PartitionProgress progress : queues.describe(queue).getPartitionsList()) {
                 TopicPartition partition = Ids.of(progress.getPartition());
                 images.current()
                         .topic(partition.topicId())
@@ -159,23 +158,29 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
             }
             response.responses().add(result);
         }
+        Supplier<AlterShareGroupOffsetsResponseData> reset = () -> {
+            seek(request.groupId(), topics, offsets);
+            return response;
+        };
         return new HandlerReply.Later(admin.audited(
-                        "resetQueue", request.groupId(), "partitions=" + offsets.size(), () -> {
-                            admin.queues().catalog().find(request.groupId()).ifPresent(admin::requireNoMembers);
-                            Seek.Builder seek = Seek.newBuilder();
-                            offsets.forEach((partition, offset) -> seek.addOffsets(admin.seekTo(partition, offset)));
-                            return topics.isEmpty()
-                                    || admin.queues()
-                                                    .seek(admin.subscribe(request.groupId(), topics), seek.build())
-                                                    .getRecords()
-                                            > 0;
-                        })
-                .thenApply(outcome -> new HandlerReply.Now(
-                        outcome instanceof Outcome.Rejected<?> no
-                                ? new AlterShareGroupOffsetsResponseData()
-                                        .setErrorCode(ShareApis.code(no))
-                                        .setErrorMessage(no.detail())
-                                : response)));
+                        "resetQueue", request.groupId(), "partitions=" + offsets.size(), reset)
+                .thenApply(outcome -> new HandlerReply.Now(outcome.fold(
+                        done -> done,
+                        no -> new AlterShareGroupOffsetsResponseData()
+                                .setErrorCode(ShareApis.code(no))
+                                .setErrorMessage(no.detail())))));
+    }
+
+    private void seek(String group, Set<String> topics, Map<TopicPartition, Long> offsets) {
+        admin.queues().catalog().find(group).ifPresent(admin::requireNoMembers);
+        if (!topics.isEmpty()) {
+            List<Seek.To> targets = offsets.entrySet().stream()
+                    .map(to -> admin.seekTo(to.getKey(), to.getValue()))
+                    .toList();
+            QueuePositions positions = new QueuePositions(admin.queues(), admin.subscribe(group, topics));
+            positions.requireNoneCancelled(targets);
+            var _ = positions.seek(targets);
+        }
     }
 
     HandlerReply delete(DeleteShareGroupOffsetsRequestData request, RequestContext call) {
@@ -185,30 +190,25 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
         Set<String> permitted = named.stream()
                 .filter(topic -> call.permits(ResourceType.TOPIC, topic))
                 .collect(Collectors.toSet());
+        Supplier<List<DeleteShareGroupOffsetsResponseTopic>> removal = () -> {
+            QueueRef before = admin.queues().catalog().get(request.groupId());
+            admin.requireNoMembers(before);
+            Predicate<String> stays = topic -> !permitted.contains(topic);
+            var _ = admin.setTopics(
+                    before.name(),
+                    false,
+                    false,
+                    all -> all.stream().filter(stays).toList());
+            return named.stream()
+                    .map(topic -> deleted(topic, permitted.contains(topic), before))
+                    .toList();
+        };
+        DeleteShareGroupOffsetsResponseData response = new DeleteShareGroupOffsetsResponseData();
         return new HandlerReply.Later(admin.audited(
-                        "updateQueue", request.groupId(), "removedTopics=" + permitted.size(), () -> {
-                            QueueRef before = admin.queues().catalog().get(request.groupId());
-                            admin.requireNoMembers(before);
-                            var _ = admin.setTopics(
-                                    before.name(),
-                                    false,
-                                    false,
-                                    topics -> topics.stream()
-                                            .filter(topic -> !permitted.contains(topic))
-                                            .toList());
-                            return named.stream()
-                                    .map(topic -> deleted(topic, permitted.contains(topic), before))
-                                    .toList();
-                        })
-                .thenApply(outcome -> new HandlerReply.Now(
-                        switch (outcome) {
-                            case Outcome.Ok<List<DeleteShareGroupOffsetsResponseTopic>> ok ->
-                                new DeleteShareGroupOffsetsResponseData().setResponses(ok.value());
-                            case Outcome.Rejected<?> no ->
-                                new DeleteShareGroupOffsetsResponseData()
-                                        .setErrorCode(ShareApis.code(no))
-                                        .setErrorMessage(no.detail());
-                        })));
+                        "updateQueue", request.groupId(), "removedTopics=" + permitted.size(), removal)
+                .thenApply(outcome -> new HandlerReply.Now(outcome.fold(
+                        response::setResponses,
+                        no -> response.setErrorCode(ShareApis.code(no)).setErrorMessage(no.detail())))));
     }
 
     private DeleteShareGroupOffsetsResponseTopic deleted(String topic, boolean permitted, QueueRef before) {

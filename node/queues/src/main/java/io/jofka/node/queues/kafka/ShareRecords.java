@@ -1,7 +1,6 @@
 package io.jofka.node.queues.kafka;
 
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
@@ -102,7 +101,7 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
         boolean waits = true;
         for (TopicPartition partition : request.isRenewAck() ? Set.<TopicPartition>of() : step.partitions()) {
             Errors error = access(partition, call);
-            if (error != Errors.NONE || !isLedHere(partition)) {
+            if (error != Errors.NONE || platform.leader(partition) != platform.nodeId()) {
                 result.fail(partition, error == Errors.NONE ? Errors.NOT_LEADER_OR_FOLLOWER : error);
                 waits = false;
                 continue;
@@ -193,8 +192,7 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
         Optional<Reply> reply = queue.map(known -> call.client()
                         .interruptibly(() -> QueueCoordination.attempt(
                                 () -> queues.ask(known.request().setExchange(exchange.addAllAcks(acks.acks))))))
-                .flatMap(outcome ->
-                        outcome instanceof Outcome.Ok<Reply>(Reply value) ? Optional.of(value) : Optional.empty());
+                .flatMap(outcome -> outcome.fold(Optional::of, _ -> Optional.empty()));
         acks.applyResults(reply.map(Reply::getResultsList).orElse(List.of()), UNAVAILABLE);
         return reply;
     }
@@ -236,13 +234,5 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
         return topic.get().partition(partition.partition()).isPresent()
                 ? Errors.NONE
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
-    }
-
-    private boolean isLedHere(TopicPartition partition) {
-        return platform.images()
-                .current()
-                .partition(partition)
-                .filter(known -> known.leader() == platform.nodeId())
-                .isPresent();
     }
 }

@@ -2,8 +2,8 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
-import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.State;
 import java.util.ArrayList;
@@ -22,18 +22,16 @@ record Acknowledgements(QueueState queue, long nowMs) {
 
     /** Accepts consecutive records at once. If that fails for some, repeating each accept shows for which. */
     private List<AckResult> applyReceipts(Exchange request) {
-        List<Ack> acks = request.getAcksList();
+        List<Ack> acks = request.getAcksList().stream()
+                .map(ack -> ack.hasAttempt() ? queue.endpoint.judge(ack, nowMs) : ack)
+                .toList();
         List<AckResult> results = new ArrayList<>(acks.size());
         for (int to = 1; to <= acks.size(); to++) {
             if (to == acks.size() || !continues(acks.get(to - 1), acks.get(to))) {
                 List<Ack> row = acks.subList(results.size(), to);
-                boolean applied = row.size() > 1
-                        && apply(
-                                        row.getFirst().toBuilder()
-                                                .setLast(row.getLast().getLast())
-                                                .build(),
-                                        request)
-                                == AckResult.APPLIED;
+                Ack.Builder whole =
+                        row.getFirst().toBuilder().setLast(row.getLast().getLast());
+                boolean applied = row.size() > 1 && apply(whole.build(), request) == AckResult.APPLIED;
                 row.forEach(ack -> results.add(applied ? AckResult.APPLIED : apply(ack, request)));
             }
         }
@@ -67,7 +65,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
 
     /** As in Kafka, a member must hold every record that it names, unless that is done and below the start offset. */
     private AckResult checkHolder(Ack ack, long holder) {
-        PartitionState partition = queue.partitions.get(Ids.of(ack.getPartition()));
+        PartitionState partition = queue.find(ack.getPartition());
         if (partition == null || ack.getLast() >= partition.position) {
             return AckResult.NEVER_ACQUIRED;
         }
@@ -85,7 +83,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
     }
 
     private AckResult apply(Ack ack, Exchange request) {
-        PartitionState partition = queue.partitions.get(Ids.of(ack.getPartition()));
+        PartitionState partition = queue.find(ack.getPartition());
         if (partition == null || ack.getLast() >= partition.position) {
             return AckResult.NEVER_ACQUIRED;
         }
@@ -96,7 +94,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
                 || runs.getFirst().first > ack.getFirst()
                 || runs.getFirst().end() <= ack.getLast();
         boolean lost = ack.getAction() == Ack.Action.ACCEPT
-                ? hasFinished && queue.finished.isAnyCancelled(partition, ack.getFirst(), ack.getLast() + 1)
+                ? hasFinished && isAnyCancelled(partition, ack, runs)
                 : runs.isEmpty() && ack.getAction() == Ack.Action.EXTEND;
         for (InFlightRange run : runs) {
             if (byHolder ? run.state == State.LOCKED : run.lock.id() == ack.getLockId()) {
@@ -110,58 +108,52 @@ record Acknowledgements(QueueState queue, long nowMs) {
         return lost && !byHolder ? AckResult.LOCK_LOST : AckResult.APPLIED;
     }
 
+    private boolean isAnyCancelled(PartitionState partition, Ack ack, List<InFlightRange> open) {
+        return queue.outcomes
+                .between(partition, ack.getFirst(), ack.getLast() + 1)
+                .filter(ended -> ended.is(JobOutcome.Kind.CANCELLED))
+                .anyMatch(ended ->
+                        open.stream().noneMatch(run -> run.first <= ended.first() && run.end() >= ended.end()));
+    }
+
     /** The lock may have ended, but nobody else has got the records since. Returns false if it is too late. */
     private boolean apply(Ack ack, InFlightRange whole) {
-        boolean isLocked = whole.state == State.LOCKED;
+
         boolean changes = switch (ack.getAction()) {
             case ACCEPT -> whole.state != State.DYING;
             case REJECT -> whole.isUnfinished();
-            case RELEASE, GIVE_BACK, EXTEND, EXPIRE -> isLocked;
+            case RELEASE, GIVE_BACK, EXTEND, EXPIRE -> whole.state == State.LOCKED;
             case UNRECOGNIZED -> false;
         };
         if (!changes) {
             return ack.getAction() != Ack.Action.ACCEPT && ack.getAction() != Ack.Action.EXTEND;
         }
         InFlightRange run = queue.open.splitOut(whole, ack.getFirst(), ack.getLast());
+        int lockMs = queue.settings().lockMs();
         OptionalLong durationMs = ack.hasDurationMs()
                 ? OptionalLong.of(Math.max(ack.getDurationMs(), ack.getKeepsBackoff() ? backoffMs(run) : 0))
                 : OptionalLong.empty();
         switch (ack.getAction()) {
-            case ACCEPT -> accept(run, ack.getFiltered());
+            case ACCEPT ->
+                queue.finish(run, ack.getFiltered() ? JobOutcome.Kind.EXCLUDED : JobOutcome.Kind.DONE, nowMs);
             case REJECT ->
                 failPermanently(run, ack.getReason().isEmpty() ? "A worker rejected the record." : ack.getReason());
             case RELEASE ->
                 release(run, durationMs, ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason());
             case GIVE_BACK ->
                 giveBack(run, durationMs.orElse(0), ack.getReason().isEmpty() ? run.reason : ack.getReason());
-            case EXTEND ->
-                queue.open.change(
-                        run,
-                        () -> run.timeMs =
-                                nowMs + durationMs.orElse(queue.settings().lockMs()));
+            case EXTEND -> queue.open.change(run, () -> run.timeMs = nowMs + durationMs.orElse(lockMs));
             case EXPIRE -> expire(run);
             case UNRECOGNIZED -> {}
         }
         return true;
     }
 
-    private void accept(InFlightRange run, boolean isFiltered) {
-        if (isFiltered) {
-
-            // filtered records are not added to the history, where they would evict all other entries
-            queue.history.forget(run.range());
-            queue.finished.add(run.partition, run.first, run.end(), Ending.Cause.DONE, nowMs);
-            queue.open.remove(run);
-        } else {
-            queue.finish(run, Ending.Cause.DONE, nowMs);
-        }
-    }
-
     void expire(InFlightRange run) {
 
         run.partition.expired += run.isCopied ? 0 : run.count;
         queue.markDirty(run.partition);
-        queue.finish(run, Ending.Cause.EXPIRED, nowMs);
+        queue.finish(run, JobOutcome.Kind.EXPIRED, nowMs);
     }
 
     /** Releases the locked records that match. */
@@ -181,8 +173,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
     private void giveBack(InFlightRange run, long delayMs, String reason) {
         queue.open.change(run, () -> {
             run.deliveries--;
-            run.reason = reason;
-            delay(run, delayMs);
+            delay(run, delayMs, reason);
         });
     }
 
@@ -192,17 +183,15 @@ record Acknowledgements(QueueState queue, long nowMs) {
             failPermanently(run, reason);
             return;
         }
-        queue.open.change(run, () -> {
-            run.reason = reason;
-            delay(run, delayMs.orElseGet(() -> backoffMs(run)));
-        });
+        queue.open.change(run, () -> delay(run, delayMs.orElseGet(() -> backoffMs(run)), reason));
     }
 
     private long backoffMs(InFlightRange run) {
         return queue.settings().delayMs(run.deliveries, run.lock.id() + run.first);
     }
 
-    private void delay(InFlightRange run, long delayMs) {
+    private void delay(InFlightRange run, long delayMs, String reason) {
+        run.reason = reason;
         run.state = delayMs > 0 ? State.DELAYED : State.READY;
         run.timeMs = nowMs + delayMs;
     }
@@ -221,7 +210,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
             setFailedState(run, State.DEAD, reason);
         } else {
             queue.open.change(run, () -> run.reason = reason);
-            queue.finish(run, Ending.Cause.DISCARDED, nowMs);
+            queue.finish(run, JobOutcome.Kind.DISCARDED, nowMs);
         }
     }
 

@@ -42,7 +42,7 @@ final class Acquisition {
         }
         // expedited records go alone, so that the records of a response stay in the order of their offsets
         if (!queue.settings().paused() && acquisition.locked.isEmpty()) {
-            if (request.getPrefersNew()) {
+            if (acquisition.lock.isOfPush() && queue.endpoint.prefersNew()) {
                 acquisition.forEachRoundRobin(acquisition::lockNew);
             }
             acquisition.forEachRoundRobin(partition -> acquisition.lockOpen(partition, false));
@@ -114,9 +114,7 @@ final class Acquisition {
     }
 
     private int locksLeft(PartitionState partition) {
-        return Math.min(
-                request.getIgnoresLimits() ? Integer.MAX_VALUE : queue.deliveriesLeft(),
-                queue.settings().maxLocks() - partition.locked);
+        return Math.min(queue.deliveriesLeft(request, nowMs), queue.settings().maxLocks() - partition.locked);
     }
 
     private void lockOpen(PartitionState partition, boolean onlyExpedited) {

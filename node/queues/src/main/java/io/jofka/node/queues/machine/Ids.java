@@ -1,11 +1,15 @@
 package io.jofka.node.queues.machine;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Span;
 import io.jofka.node.queues.proto.State;
+import io.jofka.node.shard.UnreadableData;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -17,10 +21,23 @@ public final class Ids {
     public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition);
 
-    /** Maximum schedules of a queue. The id of a schedule is its revision times this, plus a smaller number. */
-    public static final int MAX_SCHEDULES = 1_000;
+    /** Stands for a push where a request or a lock names its node. */
+    public static final int PUSH_NODE = -1;
 
     private Ids() {}
+
+    /** Decodes a message that a node has encoded. */
+    public static <M> M parse(Parser<M> parser, byte[] bytes) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UnreadableData("not a message of queues: " + e.getMessage());
+        }
+    }
+
+    public static <M> M parse(Parser<M> parser, ByteString bytes) {
+        return parse(parser, bytes.toByteArray());
+    }
 
     public static Partition toProto(UUID topic, int partition) {
         return Partition.newBuilder()

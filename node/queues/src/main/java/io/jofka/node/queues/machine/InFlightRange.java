@@ -4,6 +4,7 @@ import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.State;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /** Consecutive open records in the same state. Only {@link OpenRecords} changes one that it has. */
 final class InFlightRange {
@@ -14,6 +15,10 @@ final class InFlightRange {
      */
     record Lock(long id, long holder, int node) {
         static final Lock NONE = new Lock(0, 0, 0);
+
+        boolean isOfPush() {
+            return node == Ids.PUSH_NODE;
+        }
     }
 
     static final Comparator<InFlightRange> BY_OFFSET = (a, b) -> Long.compare(a.first, b.first);
@@ -85,6 +90,21 @@ final class InFlightRange {
 
     boolean isUnfinished() {
         return state != State.DYING && state != State.DEAD;
+    }
+
+    /** The unfinished record with its key that comes before it. */
+    @Nullable
+    InFlightRange earlierOfItsKey() {
+        InFlightRange earlier = keyHash == 0 ? null : partition.byKey.lower(this);
+        return earlier != null && earlier.keyHash == keyHash ? earlier : null;
+    }
+
+    /** Keeps its place in the order by time, for a search that continues there. */
+    InFlightRange copy() {
+        InFlightRange place = new InFlightRange(partition, first, keyHash);
+        place.timeMs = timeMs;
+        place.slot = slot;
+        return place;
     }
 
     int heapBytes() {

@@ -1,10 +1,11 @@
 package io.jofka.node.queues.machine;
 
+import static io.jofka.node.queues.machine.QueueRecord.keyOf;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Heartbeat;
 import io.jofka.node.queues.proto.Member;
-import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
 import io.jofka.node.shard.Topics;
 import java.util.Collection;
@@ -29,11 +30,7 @@ final class Members {
     }
 
     void replay(String id, @Nullable StoredValue value) {
-        if (value == null) {
-            members.remove(id);
-        } else {
-            members.put(id, value.getMember());
-        }
+        members.compute(id, (_, _) -> value == null ? null : value.getMember());
     }
 
     /** Returns the member as it is now. One with a lower epoch has missed a response, and gets it again. */
@@ -89,12 +86,7 @@ final class Members {
 
     void store(long queue, List<QueueRecord> into) {
         for (String id : changed) {
-            Member member = members.get(id);
-            into.add(new QueueRecord(
-                    StoredKey.newBuilder().setQueue(queue).setMember(id).build(),
-                    member == null
-                            ? null
-                            : StoredValue.newBuilder().setMember(member).build()));
+            into.add(QueueRecord.of(keyOf(queue).setMember(id), members.get(id), StoredValue.Builder::setMember));
         }
         changed.clear();
     }

@@ -2,41 +2,38 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.queues.proto.Ending;
-import io.jofka.node.queues.proto.LabelledRanges;
+import io.jofka.node.queues.proto.JobOutcome;
+import io.jofka.node.queues.proto.OpenPage;
 import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.OutcomeBlock;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
 import io.jofka.node.queues.proto.State;
 import java.util.List;
+import java.util.stream.LongStream;
 
-/** Saves and restores the open records of a queue, a page at a time. */
+/** Saves and restores the open records and the outcomes of a queue, a page at a time. */
 record OpenPages(QueueState queue) {
     private static final int PAGE_BYTES = 64 << 10;
-    private static final int PAGE_REMOVALS = 2_000;
+
+    /** The most that a range takes in a page besides its outcome. */
+    private static final int RANGE_BYTES = 16;
+
     private static final int MAX_REASON = 4_096;
 
     /** A locked record is saved as if its worker had given it back. */
     Outcome<Reply.Builder> save(SaveOpen request) {
-        PartitionState partition = queue.partitions.get(Ids.of(request.getFrom().getPartition()));
-        if (partition == null) {
-            return unknownPartition();
-        }
+        return queue.require(request.getFrom().getPartition()).map(partition -> save(partition, request));
+    }
+
+    private Reply.Builder save(PartitionState partition, SaveOpen request) {
         long before = Math.min(request.getBefore(), partition.position);
         Reply.Builder reply = Reply.newBuilder().setPosition(before);
-        if (partition.removalsStart > 0) {
-            reply.getPageBuilder().setRemovalsStart(Math.min(before, partition.removalsStart));
-        }
         long from = request.getFrom().getOffset();
-        long end = queue.finished
-                .causes
-                .between(partition, from, before)
-                .skip(PAGE_REMOVALS)
-                .findFirst()
-                .map(LabelledRange::first)
-                .orElse(before);
+        List<OutcomeRange> outcomes = firstOutcomes(partition, from, before);
+        long end = outcomes.isEmpty() ? before : outcomes.getLast().end();
         int bytes = 0;
         for (InFlightRange run : partition.from(from)) {
             long first = Math.max(run.first, from);
@@ -56,34 +53,44 @@ record OpenPages(QueueState queue) {
             bytes += saved.getSerializedSize();
             reply.getPageBuilder().addRuns(saved);
         }
-        List<LabelledRange> removals =
-                queue.finished.causes.between(partition, from, end).toList();
-        if (!removals.isEmpty()) {
-            reply.getPageBuilder().setRemoved(LabelledRange.encode(removals));
+        long pageEnd = end;
+        if (from < end) {
+            reply.getPageBuilder()
+                    .setOutcomes(OutcomeRange.encode(outcomes.stream()
+                            .map(range -> range.clip(0, pageEnd))
+                            .filter(range -> !range.isEmpty())
+                            .toList()));
         }
-        return new Outcome.Ok<>(end < before ? reply.setNext(Ids.offset(partition.id, end)) : reply);
+        return end < before ? reply.setNext(Ids.offset(partition.id, end)) : reply;
+    }
+
+    private List<OutcomeRange> firstOutcomes(PartitionState partition, long from, long before) {
+        long[] bytes = {0};
+        return queue.outcomes
+                .between(partition, from, before)
+                .takeWhile(range -> (bytes[0] += RANGE_BYTES + range.outcome().getSerializedSize()) < PAGE_BYTES / 2)
+                .toList();
     }
 
     /** Records that are open already stay as they are, so the request can be repeated. */
     Outcome<Reply.Builder> restore(RestoreOpen request) {
-        PartitionState partition = queue.partitions.get(Ids.of(request.getPartition()));
-        List<OpenRun> runs = request.getPage().getRunsList();
-        if (partition == null) {
-            return unknownPartition();
-        } else if (!queue.settings().paused() || !queue.hasCapacity()) {
+        return queue.require(request.getPartition()).flatMap(partition -> restore(partition, request.getPage()));
+    }
+
+    private Outcome<Reply.Builder> restore(PartitionState partition, OpenPage page) {
+        if (!queue.settings().paused() || !queue.hasCapacity()) {
             return Outcome.rejected(
                     Fault.PRECONDITION_FAILED, queue.hasCapacity() ? "The queue must be paused." : queue.whyFull());
-        } else if (request.getPage().getSerializedSize() > 2 * PAGE_BYTES
-                || !isValid(request.getPage().getRemoved(), partition.position)
-                || !runs.stream().allMatch(run -> isValid(run, partition.position))) {
+        } else if (page.getSerializedSize() > 2 * PAGE_BYTES
+                || !isValid(page.getOutcomes(), partition.position)
+                || !page.getRunsList().stream().allMatch(run -> isValid(run, partition.position))
+                || !queue.earlier.restore(partition, page)) {
             return Outcome.rejected(
                     Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
         }
-        queue.finished.forgetCausesBefore(partition, request.getPage().getRemovalsStart());
-        LabelledRange.decode(request.getPage().getRemoved())
-                .forEach(removal -> queue.finished.setCause(
-                        partition, removal.first(), removal.end(), Ending.Cause.forNumber((int) removal.label())));
-        for (OpenRun saved : runs) {
+        OutcomeRange.decode(page.getOutcomes())
+                .forEach(range -> queue.outcomes.set(partition, range.first(), range.end(), range.outcome()));
+        for (OpenRun saved : page.getRunsList()) {
             InFlightRange run = InFlightRange.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {
                 queue.open.add(run);
@@ -92,14 +99,19 @@ record OpenPages(QueueState queue) {
         return new Outcome.Ok<>(Reply.newBuilder());
     }
 
-    private static boolean isValid(LabelledRanges ranges, long position) {
-        return ranges.getLengthsCount() == ranges.getGapsCount()
-                && ranges.getLabelsCount() == ranges.getGapsCount()
-                && LabelledRange.decode(ranges).stream()
-                        .allMatch(removal -> removal.first() >= 0
-                                && removal.end() <= position
-                                && removal.label() > 0
-                                && removal.label() <= Ending.Cause.SKIPPED_VALUE);
+    private static boolean isValid(OutcomeBlock block, long position) {
+        return block.getIndexesCount() == block.getLengthsCount()
+                && block.getIndexesList().stream().allMatch(index -> index >= 0 && index < block.getOutcomesCount())
+                && OutcomeRange.decode(block).stream()
+                        .allMatch(range -> range.first() >= 0
+                                && !range.isEmpty()
+                                && range.end() <= position
+                                && !range.is(JobOutcome.Kind.UNRECOGNIZED)
+                                && range.outcome().getReason().length() <= MAX_REASON
+                                && LongStream.of(
+                                                range.outcome().getMinute(),
+                                                range.outcome().getLatestMinute())
+                                        .allMatch(minute -> minute >= 0 && minute <= Integer.MAX_VALUE));
     }
 
     private static boolean isValid(OpenRun run, long position) {
@@ -115,9 +127,5 @@ record OpenPages(QueueState queue) {
                 && range.getBytes() >= 0
                 && range.getTimeMs() >= -1
                 && range.getReason().length() <= MAX_REASON;
-    }
-
-    private static Outcome<Reply.Builder> unknownPartition() {
-        return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
     }
 }

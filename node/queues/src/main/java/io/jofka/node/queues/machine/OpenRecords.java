@@ -1,9 +1,9 @@
 package io.jofka.node.queues.machine;
 
+import static io.jofka.node.queues.machine.QueueRecord.keyOf;
+
 import io.jofka.node.common.Invariant;
 import io.jofka.node.queues.proto.State;
-import io.jofka.node.queues.proto.StoredKey;
-import io.jofka.node.queues.proto.StoredValue;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -33,6 +33,7 @@ final class OpenRecords {
     private int peakSlots;
     private long readyRuns;
     private long expeditedRuns;
+    private int pushed;
     private long heapBytes;
 
     long count(State state) {
@@ -50,6 +51,11 @@ final class OpenRecords {
 
     long heapBytes() {
         return heapBytes;
+    }
+
+    /** The records that a push has locked, also one of an earlier coordinator. */
+    int pushed() {
+        return pushed;
     }
 
     boolean hasExpedited() {
@@ -123,8 +129,10 @@ final class OpenRecords {
 
     /** Changes a range without storing it, for changes that the next coordinator can derive itself. */
     void changeInMemory(InFlightRange run, Runnable change) {
+        State before = run.state;
         unindex(run);
         change.run();
+        Transitions.check(run, before);
         index(run);
     }
 
@@ -144,6 +152,11 @@ final class OpenRecords {
         changed.put(run.slot, run);
         add(rest);
         return rest;
+    }
+
+    /** The run that has this offset, if any. */
+    static List<InFlightRange> at(PartitionState partition, long offset) {
+        return between(partition, offset, offset);
     }
 
     /** The runs that have offsets between these two. */
@@ -207,6 +220,7 @@ final class OpenRecords {
         int records = sign * run.count;
         counts[run.state.getNumber()] += records;
         expeditedRuns += run.isExpedited ? sign : 0;
+        pushed += run.state == State.LOCKED && run.lock.isOfPush() ? records : 0;
         heapBytes += (long) sign * run.heapBytes();
         readyRuns += run.state == State.READY ? sign : 0;
         run.partition.readyRuns += run.state == State.READY ? sign : 0;
@@ -237,11 +251,7 @@ final class OpenRecords {
         changed.forEach((slot, run) -> {
             if (run != null || storedSlots.get(slot)) {
                 storedSlots.set(slot, run != null);
-                into.add(new QueueRecord(
-                        StoredKey.newBuilder().setQueue(queue).setSlot(slot).build(),
-                        run == null
-                                ? null
-                                : StoredValue.newBuilder().setRun(run.stored()).build()));
+                into.add(QueueRecord.of(keyOf(queue).setSlot(slot), run, (value, one) -> value.setRun(one.stored())));
             }
         });
         changed.clear();

@@ -37,12 +37,7 @@ final class PartitionState {
     long expired;
     long since;
     boolean isStored;
-    /** See {@link Position#getHistoryStart}. */
-    long historyStart;
-    /** See {@link Position#getRemovalsStart}. */
-    long removalsStart;
-    /** See {@link Position#getTimesStart}; -1 if the log had none. */
-    long timesStart;
+
     /** See {@link Position#getDeletedMinute}. */
     long deletedMinute;
     /** How long retention keeps a finished record. */
@@ -147,17 +142,13 @@ final class PartitionState {
         return Math.max(0, end - scanOffset - skipped);
     }
 
-    Position stored() {
+    Position.Builder stored() {
         return Position.newBuilder()
                 .setOffset(position)
                 .setEpoch(epoch)
                 .setExpired(expired)
                 .setSince(since)
-                .setHistoryStart(historyStart)
-                .setRemovalsStart(removalsStart)
-                .setTimesStart(timesStart)
-                .setDeletedMinute(deletedMinute)
-                .build();
+                .setDeletedMinute(deletedMinute);
     }
 
     void restore(Position stored) {
@@ -165,10 +156,9 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
-        timesStart = stored.hasTimesStart() || position == 0 ? stored.getTimesStart() : -1;
+
         deletedMinute = stored.getDeletedMinute();
-        removalsStart = stored.getRemovalsStart();
-        historyStart = stored.hasHistoryStart() ? stored.getHistoryStart() : position;
+
         scanAgain();
     }
 }

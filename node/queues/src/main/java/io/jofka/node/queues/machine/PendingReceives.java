@@ -73,7 +73,7 @@ final class PendingReceives<T> {
         Iterator<Waiting<T>> all = byLock.values().iterator();
         while (all.hasNext() && Acquisition.isPossible(queue)) {
             Waiting<T> waiting = all.next();
-            if (queue.deliveriesLeft() <= 0 && !waiting.request.getIgnoresLimits()) {
+            if (queue.deliveriesLeft(waiting.request, now.wallMs()) <= 0) {
                 continue;
             }
             List<InFlightRange> locked = Acquisition.of(queue, waiting.request, now.wallMs());

@@ -5,7 +5,6 @@ import io.jofka.node.queues.proto.Hold;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.Schedule;
-import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.shard.ShardAction;
 import java.util.List;
 
@@ -21,7 +20,7 @@ public sealed interface QueueAction extends ShardAction {
     record Confirm(String name, long queue, int records) implements QueueAction {}
 
     /** Gets a producer id if the state has none, or else produces the pending record. Reports the result once. */
-    record Fire(String name, long queue, Schedule schedule, ScheduleState state) implements QueueAction {}
+    record Fire(String name, long queue, Schedule schedule) implements QueueAction {}
 
     /** Publishes the hold and the metrics of a queue; repeated every {@link QueueMachine#TICK_MS}. */
     record Report(String name, Description description, Hold hold) implements QueueAction {}

@@ -1,9 +1,9 @@
 package io.jofka.node.queues.machine;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Hold;
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.Peek;
@@ -14,6 +14,7 @@ import io.jofka.node.queues.proto.State;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,8 +31,11 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                 .setDying(open.count(State.DYING))
                 .setDead(open.count(State.DEAD))
                 .setOpen(open.count())
-                .setExpired(queue.history.expiredInRemovedTopics)
+                .setExpired(queue.summary.getExpired())
                 .setBlocked(queue.hasCapacity() ? problem : queue.whyFull());
+        if (queue.defined().definition().hasPush()) {
+            counts.setPush(queue.endpoint.describe(nowMs));
+        }
         long oldestMs = nowMs;
         for (PartitionState partition : queue.partitions.values()) {
             long delayed = partition.spans.stream()
@@ -53,18 +57,31 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
         Span next = partition.spans.peekFirst();
         long sinceMs = next == null ? nowMs : Math.max(next.getTimestampMs(), next.getDueMs());
         sinceMs = partition.available.isEmpty() ? sinceMs : Math.min(sinceMs, partition.available.first().timeMs);
+        if (partition.readyRuns > partition.available.size()) {
+            // some wait for their key
+            sinceMs = partition.open.stream()
+                    .filter(run -> run.state == State.READY)
+                    .mapToLong(run -> run.timeMs)
+                    .limit(1)
+                    .reduce(sinceMs, Math::min);
+        }
         // records need not have a timestamp
         return sinceMs > 0 ? sinceMs : nowMs;
     }
 
     Description describe(String problem) {
-        Description.Builder description =
-                counts(problem).addAllSchedules(queue.schedules.statuses(nowMs)).addAllMembers(queue.members.all());
+        Description.Builder description = counts(problem)
+                .addAllSchedules(queue.schedules.earlierStatuses(nowMs))
+                .addAllMembers(queue.members.all());
         for (PartitionState partition : queue.partitions.values()) {
             description.addPartitions(PartitionProgress.newBuilder()
                     .setPartition(partition.message)
                     .setStart(partition.start())
                     .setPosition(partition.position)
+                    .setHorizon(queue.outcomes.horizon(partition))
+                    .setCancelledEnd(queue.outcomes.cancelledEnd(partition))
+                    .setHeldFrom(queue.outcomes.heldFrom(partition, nowMs))
+                    .setHasOpen(!partition.open.isEmpty())
                     .setScanned(partition.scanOffset)
                     .setUnscanned(partition.unscanned())
                     .setLag(partition.unfinished + partition.backlog())
@@ -74,8 +91,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
     }
 
     /** Lists open records, and new ones as far as they are scanned. */
-    Reply.Builder peek(Peek request) {
-        Reply.Builder found = Reply.newBuilder();
+    void peek(Peek request, Reply.Builder found) {
         int left = request.getMaxRecords();
         Set<State> states =
                 EnumSet.of(request.getState(), request.getStatesList().toArray(State[]::new));
@@ -96,15 +112,14 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                 Range range = ranges.next();
                 long first = Math.max(from, range.getFirst());
                 int count = (int) Math.min(left, range.getFirst() + range.getCount() - first);
-                found.addRanges(
-                        range.toBuilder().setFirst(first).setCount(count).build());
+                found.addRanges(range.toBuilder().setFirst(first).setCount(count));
                 left -= count;
             }
             if (request.getOnePartition()) {
-                return found.setNext(Ids.offset(partition.id, partition.scanOffset));
+                found.setNext(Ids.offset(partition.id, partition.scanOffset));
+                return;
             }
         }
-        return found;
     }
 
     private Range range(PartitionState partition, Span span) {
@@ -114,7 +129,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
                 .build();
     }
 
-    /** Retention and compaction keep each partition from its first record that is still needed. */
+    /** Retention and compaction keep each partition from its first record that is still needed, unless the push is disabled. */
     Hold hold() {
         long deadMs = queue.settings().holdDeadMs();
         Hold.Builder hold = Hold.newBuilder()
@@ -123,37 +138,43 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
         for (PartitionState partition : queue.partitions.values()) {
             hold.addFrom(Ids.offset(
                     partition.id,
-                    partition.open.stream()
-                            .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
-                            .mapToLong(run -> run.first)
-                            .limit(1)
-                            .reduce(queue.finished.heldFrom(partition, partition.holdFinishedMs, nowMs), Math::min)));
+                    queue.endpoint.isDisabled()
+                            ? Long.MAX_VALUE
+                            : partition.open.stream()
+                                    .filter(run -> run.state != State.DEAD || deadMs < 0 || nowMs - run.timeMs < deadMs)
+                                    .mapToLong(run -> run.first)
+                                    .limit(1)
+                                    .reduce(queue.outcomes.heldFrom(partition, nowMs), Math::min)));
         }
         return hold.build();
     }
 
     Outcome<Reply.Builder> lookUp(Offset record) {
-        PartitionState partition = queue.partitions.get(Ids.of(record.getPartition()));
-        if (partition == null) {
-            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
-        }
-        Reply.Builder reply = Reply.newBuilder();
-        OpenRecords.between(partition, record.getOffset(), record.getOffset())
-                .forEach(run -> reply.addRanges(run.range()));
-        if (record.getOffset() >= partition.position) {
-            reply.setNext(record);
-        } else if (reply.getRangesCount() == 0) {
-            queue.history.find(partition, record.getOffset()).ifPresent(reply::setEnding);
-        }
-        return new Outcome.Ok<>(reply);
+        return queue.require(record.getPartition()).map(partition -> {
+            List<InFlightRange> open = OpenRecords.at(partition, record.getOffset());
+            Reply.Builder reply = Reply.newBuilder();
+            if (record.getOffset() >= partition.position) {
+                return reply.setNext(record);
+            }
+            return open.isEmpty()
+                    ? reply.setOutcome(queue.outcomes.at(partition, record.getOffset()))
+                    : reply.addRanges(open.getFirst().range());
+        });
+    }
+
+    Outcome<Reply.Builder> lastDoneBefore(Offset end) {
+        return queue.require(end.getPartition())
+                .map(partition -> queue.outcomes.lastDoneBefore(partition, end.getOffset()))
+                .map(minute ->
+                        Reply.newBuilder().setOutcome(JobOutcome.newBuilder().setMinute(minute)));
     }
 
     /** The record as a run of its own, if it is in this state. */
     Optional<InFlightRange> isolateRecord(Offset record, State state) {
-        return Optional.ofNullable(queue.partitions.get(Ids.of(record.getPartition())))
-                .flatMap(partition -> OpenRecords.between(partition, record.getOffset(), record.getOffset()).stream()
-                        .filter(run -> run.state == state)
-                        .findFirst())
+        return Optional.ofNullable(queue.find(record.getPartition()))
+                .flatMap(partition ->
+                        OpenRecords.at(partition, record.getOffset()).stream().findFirst())
+                .filter(run -> run.state == state)
                 .map(run -> queue.open.splitOut(run, record.getOffset(), record.getOffset()));
     }
 }

@@ -50,62 +50,57 @@ final class QueueDecisions<T> {
 
     /** {@link #advance} has to follow. */
     void decide(T ticket, Request request, ClockReading now, Topics topics, List<Effects.Reply<T>> replies) {
-        Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
-        QueueAdminRequests admin = new QueueAdminRequests(queue, now.wallMs());
-        Reply.Builder reply = Reply.newBuilder();
+        Exchange exchange = request.getExchange();
         queue.refillRate(now);
-        if (request.getExchange().getCloses()) {
-            receivers.cancel(
-                    request.getExchange().getHolder(), request.getExchange().getNode(), replies);
-        } else if (request.getExchange().getMaxRecords() > 0) {
-            receivers.add(ticket, request.getExchange(), acknowledge(acks, request.getExchange()), now, replies);
+        if (exchange.getCloses()) {
+            receivers.cancel(exchange.getHolder(), exchange.getNode(), replies);
+        } else if (exchange.getMaxRecords() > 0) {
+            receivers.add(ticket, exchange, acknowledge(exchange, now.wallMs()), now, replies);
             return;
         }
-        Outcome<Reply.Builder> outcome = switch (request.getKindCase()) {
-            case EXCHANGE -> new Outcome.Ok<>(reply.addAllResults(acknowledge(acks, request.getExchange())));
-            case DESCRIBE -> new Outcome.Ok<>(reply.setDescription(admin.describe(problem())));
-            case PEEK -> new Outcome.Ok<>(admin.peek(request.getPeek()));
-            case REDRIVE -> new Redrives(queue, request.getRedrive(), now.wallMs()).apply();
-            case LOOK_UP -> admin.lookUp(request.getLookUp());
-            case CONFIRMED -> {
-                queue.rate.confirm(request.getConfirmed());
-                yield new Outcome.Ok<>(reply);
-            }
-            case FIRED -> {
-                queue.schedules.fired(request.getFired(), now.ms());
-                yield new Outcome.Ok<>(reply);
-            }
-            case HOLD_SCHEDULES_MS -> {
-                queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs());
-                reply.getDescriptionBuilder().addAllSchedules(queue.schedules.statuses(now.wallMs()));
-                yield new Outcome.Ok<>(reply);
-            }
-            case SEEK -> new Resets(queue, request.getSeek(), now.wallMs()).apply();
-            case RESEND -> new Resends(queue, request.getResend()).apply();
-            case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
-            case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());
+        replies.add(new Effects.Reply<>(ticket, reply(request, now, topics).map(Reply.Builder::build)));
+    }
+
+    private Outcome<Reply.Builder> reply(Request request, ClockReading now, Topics topics) {
+        long nowMs = now.wallMs();
+        QueueAdminRequests admin = new QueueAdminRequests(queue, nowMs);
+        Reply.Builder reply = Reply.newBuilder();
+        Outcome<Reply.Builder> outcome = new Outcome.Ok<>(reply);
+        switch (request.getKindCase()) {
+            case EXCHANGE -> reply.addAllResults(acknowledge(request.getExchange(), nowMs));
+            case DESCRIBE -> reply.setDescription(admin.describe(problem()));
             case HEARTBEAT ->
-                queue.members
+                outcome = queue.members
                         .heartbeat(request.getHeartbeat(), now.ms(), topics)
                         .map(reply::setMember);
-            case SCANNED -> {
-                request.getScanned().getPartitionsList().forEach(result -> Scans.apply(queue, result, now.wallMs()));
-                yield new Outcome.Ok<>(reply);
-            }
-            case COPIED -> {
-                copied(request.getCopied(), admin, acks);
-                yield new Outcome.Ok<>(reply);
-            }
-            case KIND_NOT_SET -> Outcome.rejected(Fault.NOT_IMPLEMENTED, "The coordinator does not know this request.");
-        };
-        replies.add(new Effects.Reply<>(ticket, outcome.map(Reply.Builder::build)));
+            case PEEK -> admin.peek(request.getPeek(), reply);
+            case COMMAND -> outcome = new JobCommands(queue, request.getCommand(), nowMs).apply();
+            case PREVIEW -> outcome = new JobCommands(queue, request.getPreview(), nowMs).preview();
+            case SEEK -> outcome = new Resets(queue, request.getSeek(), nowMs).seek();
+            case RESTORE_POSITIONS -> outcome = new Resets(queue, request.getRestorePositions(), nowMs).restore();
+            case LOOK_UP -> outcome = admin.lookUp(request.getLookUp());
+            case LAST_DONE_BEFORE -> outcome = admin.lastDoneBefore(request.getLastDoneBefore());
+            case SAVE_OPEN -> outcome = new OpenPages(queue).save(request.getSaveOpen());
+            case RESTORE_OPEN -> outcome = new OpenPages(queue).restore(request.getRestoreOpen());
+            case LIST_SCHEDULES, GET_SCHEDULE, SET_SCHEDULE, UPDATE_SCHEDULE, DELETE_SCHEDULE, RESTORE_SCHEDULE ->
+                outcome = queue.schedules.decide(request, nowMs);
+            case HOLD_SCHEDULES_MS -> queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs(), nowMs, reply);
+            case CONFIRMED -> queue.rate.confirm(request.getConfirmed());
+            case FIRED -> queue.schedules.fired(request.getFired(), nowMs);
+            case SCANNED -> request.getScanned().getPartitionsList().forEach(one -> Scans.apply(queue, one, nowMs));
+            case COPIED -> copied(request.getCopied(), admin, new Acknowledgements(queue, nowMs));
+            case KIND_NOT_SET ->
+                outcome = Outcome.rejected(Fault.COORDINATOR_NOT_AVAILABLE, QueueMachine.OTHER_VERSION);
+        }
+        return outcome;
     }
 
     private String problem() {
         return !copyProblem.isEmpty() ? copyProblem : readProblemTicks > 0 ? readProblem : queue.schedules.problem();
     }
 
-    private List<AckResult> acknowledge(Acknowledgements acks, Exchange request) {
+    private List<AckResult> acknowledge(Exchange request, long nowMs) {
+        Acknowledgements acks = new Acknowledgements(queue, nowMs);
         for (Ack ack : request.getAcksList()) {
             if (!ack.getProblem().isEmpty()) {
                 readProblem = ack.getProblem();
@@ -135,6 +130,7 @@ final class QueueDecisions<T> {
         if (ticks) {
             nextTickMs = now.ms() + QueueMachine.TICK_MS;
             readProblemTicks = Math.max(0, readProblemTicks - 1);
+            queue.endpoint.tick(now.wallMs());
             for (String member : queue.members.expire(now.ms(), queue.settings().sessionMs())) {
                 long holder = Ids.holder(member);
                 acks.releaseAll(run -> run.lock.holder() == holder, "The consumer sent no heartbeat.");
@@ -148,6 +144,7 @@ final class QueueDecisions<T> {
             InFlightRange due = open.delays.first();
             open.changeInMemory(due, () -> due.state = State.READY);
         }
+        boolean isUnfinished = queue.endpoint.advance(now.wallMs());
         copyDead(acks, ticks, actions);
         queue.roundRobin.forEach(partition -> Acquisition.openDeferredRecords(queue, partition, now.wallMs()));
         queue.refillRate(now);
@@ -156,19 +153,20 @@ final class QueueDecisions<T> {
         int limited = queue.rate.report();
         if (limited > 0) {
             if (queue.rate.isSlow()) {
-                queue.history.setLastDeliveryMs(now.wallMs());
+                queue.summary.setLastDeliveryMs(now.wallMs());
+                queue.isSummaryDirty = true;
             }
             actions.add(new QueueAction.Confirm(name, queue.id, limited));
         }
-        long scheduleMs = queue.schedules.advance(
-                now, (schedule, state) -> actions.add(new QueueAction.Fire(name, queue.id, schedule, state)));
+        long scheduleMs =
+                queue.schedules.advance(now, schedule -> actions.add(new QueueAction.Fire(name, queue.id, schedule)));
         Scans.next(queue, ticks, scanNumbers)
                 .ifPresent(scan -> actions.add(new QueueAction.ScanLogs(name, queue.id, scan)));
         if (ticks) {
             QueueAdminRequests admin = new QueueAdminRequests(queue, now.wallMs());
             actions.add(new QueueAction.Report(name, admin.counts(problem()).build(), admin.hold()));
         }
-        long dueMs = Math.min(endOf(open.locks), endOf(open.delays));
+        long dueMs = isUnfinished ? 0 : Math.min(endOf(open.locks), endOf(open.delays));
         long dueInMs = Math.clamp(dueMs - now.wallMs(), 0, QueueMachine.TICK_MS);
         deadlineMs = Math.min(Math.min(nextTickMs, now.ms() + dueInMs), receivers.deadlineMs());
         deadlineMs = Math.min(deadlineMs, Math.min(scheduleMs, queue.rate.nextTokenMs()));

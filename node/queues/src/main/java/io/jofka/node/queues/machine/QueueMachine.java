@@ -28,6 +28,10 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     /** The reason of a delivery whose worker has not responded. */
     public static final String LOCK_EXPIRED = "The lock expired.";
 
+    /** Why a request fails during a rolling upgrade. */
+    public static final String OTHER_VERSION =
+            "The coordinator of the queue runs another version of Jofka. Repeat the request when all nodes are upgraded.";
+
     /** Runs that one step changes, so that other requests are served in between. */
     static final int MAX_STEP_RUNS = 5_000;
 
@@ -75,7 +79,7 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
         }
         Optional<QueueTopics.Defined> defined = topics.queue(one.queue.id);
         if (defined.isPresent()) {
-            one.queue.define(defined.get(), topics);
+            one.queue.define(defined.get(), topics, now.wallMs());
             advance(one, now);
             return;
         }

@@ -2,6 +2,7 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null for a tombstone
  */
-public record QueueRecord(StoredKey key, @Nullable StoredValue value) {}
+public record QueueRecord(StoredKey key, @Nullable StoredValue value) {
+    /** @param content null for a tombstone */
+    static <M> QueueRecord of(
+            StoredKey.Builder key, @Nullable M content, BiFunction<StoredValue.Builder, M, StoredValue.Builder> field) {
+        return new QueueRecord(
+                key.build(),
+                content == null
+                        ? null
+                        : field.apply(StoredValue.newBuilder(), content).build());
+    }
+
+    static StoredKey.Builder keyOf(long queue) {
+        return StoredKey.newBuilder().setQueue(queue);
+    }
+}

@@ -40,6 +40,11 @@ public record QueueSettings(
                 && orderedByKey == other.orderedByKey;
     }
 
+    /** Holds end only with a minute. So the one that follows the topic's retention is a minute shorter, and never outlasts it. */
+    long holdFinishedMs(long retentionMs) {
+        return holdFinishedMs < 0 ? Math.max(0, retentionMs - JobOutcomes.MINUTE_MS) : holdFinishedMs;
+    }
+
     /** The back-off, and up to a tenth more, so that records that failed together do not return together. */
     long delayMs(int deliveries, long seed) {
         long base = backoffMs.isEmpty() ? 0 : backoffMs.get(Math.clamp(deliveries - 1, 0, backoffMs.size() - 1));

@@ -1,14 +1,23 @@
 package io.jofka.node.queues.machine;
 
+import static io.jofka.node.queues.machine.QueueRecord.keyOf;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Position;
+import io.jofka.node.queues.proto.PushStatus;
+import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Start;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
+import io.jofka.node.queues.proto.Summary;
 import io.jofka.node.shard.ClockReading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,14 +37,20 @@ final class QueueState {
     final long id;
     final OpenRecords open = new OpenRecords();
     final Members members = new Members();
-    final CompletionHistory history = new CompletionHistory(this);
-    final FinishedRecords finished;
-    final Schedules schedules = new Schedules();
+    final JobOutcomes outcomes;
+    final EarlierOutcomes earlier = new EarlierOutcomes(this);
+    final EndpointHealth endpoint = new EndpointHealth(this);
+    final Schedules schedules = new Schedules(this);
     final RateLimit rate = new RateLimit();
     final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
 
     /** The partitions, in the order of their next turns. */
     final ArrayDeque<PartitionState> roundRobin = new ArrayDeque<>();
+
+    /** Without the status of the push. Whoever changes either sets {@link #isSummaryDirty}. */
+    final Summary.Builder summary = Summary.newBuilder();
+
+    boolean isSummaryDirty;
 
     private final Set<PartitionState> dirtyPartitions = new LinkedHashSet<>();
     private final QueueLimits limits;
@@ -44,27 +59,35 @@ final class QueueState {
     private final ArrayList<@Nullable InFlightRange> replayed = new ArrayList<>();
 
     private QueueTopics.@Nullable Defined defined;
+
+    /** Whether it stores its records in the present format. The log then has its summary. */
+    private boolean isUpgraded;
+
     private long usedOpenBytes;
     private long usedFinishedBytes;
 
     QueueState(long id, QueueLimits limits) {
         this.id = id;
         this.limits = limits;
-        this.finished = new FinishedRecords(this, limits);
+        this.outcomes = new JobOutcomes(limits);
     }
 
     void replay(StoredKey key, @Nullable StoredValue value) {
-        if (CompletionHistory.owns(key)) {
-            int slot = key.getPosition().getPartition();
-            if (slot < FinishedRecords.FIRST_SLOT) {
-                history.replay(slot, value);
-            } else {
-                finished.replay(slot, value);
-            }
+        if (key.hasPosition()) {
+            earlier.replay(key, value);
+        }
+        if (EarlierOutcomes.owns(key)) {
             return;
         }
+
         switch (key.getKindCase()) {
+            case OUTCOMES -> outcomes.replay(key.getOutcomes(), value);
+            case SUMMARY -> {
+                isUpgraded = value != null;
+                summary.clear().mergeFrom(value == null ? Summary.getDefaultInstance() : value.getSummary());
+            }
             case SCHEDULE -> schedules.replay(key.getSchedule(), value);
+            case SCHEDULE_ID -> schedules.earlier.replay(key.getScheduleId(), value);
             case POSITION -> {
                 PartitionState partition = partition(Ids.of(key.getPosition()));
                 partition.isStored = value != null;
@@ -87,6 +110,19 @@ final class QueueState {
         return run;
     }
 
+    @Nullable
+    PartitionState find(Partition partition) {
+        return partitions.get(Ids.of(partition));
+    }
+
+    /** Rejects a request for a partition that the queue does not have. */
+    Outcome<PartitionState> require(Partition partition) {
+        PartitionState found = find(partition);
+        return found == null
+                ? Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.")
+                : new Outcome.Ok<>(found);
+    }
+
     private PartitionState partition(TopicPartition partition) {
         return partitions.computeIfAbsent(partition, PartitionState::new);
     }
@@ -98,7 +134,9 @@ final class QueueState {
      * @param lockedUntilMs the earliest end of a lock, since workers could not extend theirs meanwhile
      */
     void loaded(long lockedUntilMs) {
-        finished.loaded(lockedUntilMs);
+        outcomes.loaded(partitions, lockedUntilMs);
+        summary.mergeFrom(isUpgraded ? Summary.getDefaultInstance() : earlier.summary());
+        endpoint.replay(summary.getPush());
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
         for (InFlightRange run : replayed) {
             if (run != null && OpenRecords.conflicts(run)) {
@@ -136,20 +174,34 @@ final class QueueState {
     }
 
     /** Follows the metadata: adds new partitions, and forgets those that the queue no longer has. */
-    void define(QueueTopics.Defined next, QueueTopics topics) {
+    void define(QueueTopics.Defined next, QueueTopics topics, long nowMs) {
         boolean rescans = defined != null && !defined.settings().scansLike(next.settings());
+        if (defined == null) {
+            earlier.convert(next.definition(), nowMs);
+            isSummaryDirty |= !isUpgraded;
+        }
+        schedules.define(next.definition(), topics, isUpgraded);
+        if (topics.isUpgraded() && !isUpgraded) {
+            isUpgraded = true;
+            isSummaryDirty = true;
+            outcomes.markAllChanged();
+            schedules.upgrade();
+            partitions.values().forEach(this::markDirty);
+        }
+        PushTarget push = next.definition().getPush();
+        boolean hasNewUrl =
+                defined != null && !defined.definition().getPush().getUrl().equals(push.getUrl());
         defined = next;
-        schedules.define(next.definition(), topics);
         Set<TopicPartition> wanted = new HashSet<>();
         for (Source source : next.definition().getSourcesList()) {
             topics.named(source.getTopic()).ifPresent(topic -> {
-                long holdFinishedMs = FinishedRecords.holdMs(next.settings(), topics.timeRetentionMs(topic.id()));
+                long holdFinishedMs = next.settings().holdFinishedMs(topics.timeRetentionMs(topic.id()));
                 for (int number = 0; number < topic.partitions(); number++) {
                     PartitionState partition = partition(new TopicPartition(topic.id(), number));
                     wanted.add(partition.id);
                     partition.holdFinishedMs = holdFinishedMs;
                     if (partition.since < source.getSince()) {
-                        begin(partition, source);
+                        begin(partition, source, nowMs);
                     } else if (rescans) {
                         partition.scanAgain();
                     }
@@ -163,20 +215,25 @@ final class QueueState {
         }
         roundRobin.clear();
         roundRobin.addAll(partitions.values());
+        endpoint.define(push, hasNewUrl, nowMs);
     }
 
-    private void begin(PartitionState partition, Source source) {
+    private void begin(PartitionState partition, Source source, long nowMs) {
         boolean existed = partition.id.topicId().equals(new UUID(source.getTopicHigh(), source.getTopicLow()))
                 && partition.id.partition() < source.getStartsCount();
         partition.since = source.getSince();
         partition.expired = 0;
         if (existed) {
             seek(partition, source.getStarts(partition.id.partition()));
-            if (source.getResumes()) {
-                finished.forgetCausesBefore(partition, partition.position);
-            } else {
-                finished.setCause(partition, 0, partition.position, Ending.Cause.SKIPPED);
-            }
+            outcomes.set(
+                    partition,
+                    0,
+                    partition.position,
+                    source.getResumes()
+                            ? OutcomeRange.vague(JobOutcome.Kind.FORGOTTEN, nowMs / JobOutcomes.MINUTE_MS)
+                            : JobOutcome.newBuilder()
+                                    .setKind(JobOutcome.Kind.SKIPPED)
+                                    .build());
         } else {
             seek(partition, 0);
         }
@@ -191,40 +248,58 @@ final class QueueState {
         List.copyOf(partition.open).forEach(open::remove);
         partition.position = start.getOffset();
         partition.epoch = start.getEpoch();
-        history.restart(partition);
+        forgetFromPosition(partition);
         partition.scanAgain();
         markDirty(partition);
     }
 
-    /** Removes open records, and remembers why. */
-    void finish(InFlightRange run, Ending.Cause cause, long nowMs) {
-        if (cause != Ending.Cause.DONE
-                || run.deliveries != 1
-                || run.resentMs != 0
-                || !run.reason.isEmpty()
-                || !defined().definition().getPush().getWhere().isEmpty()) {
-            history.add(run, cause, nowMs, limits.hasSpareMemory() && limits.hasMemory(history.heapBytes(), 0));
-        }
-        if (cause != Ending.Cause.EXPIRED) {
-            finished.add(run.partition, run.first, run.end(), cause, nowMs);
-        }
+    /** After a reset or truncation, later offsets have no outcome. */
+    void forgetFromPosition(PartitionState partition) {
+        outcomes.set(partition, partition.position, Long.MAX_VALUE, OutcomeRange.NONE);
+    }
+
+    static JobOutcome.Builder outcome(JobOutcome.Kind kind, long nowMs) {
+        return JobOutcome.newBuilder().setKind(kind).setMinute(nowMs / JobOutcomes.MINUTE_MS);
+    }
+
+    /** Removes open records, and remembers how they have ended. */
+    void finish(InFlightRange run, JobOutcome.Kind kind, long nowMs) {
+        Transitions.checkEnd(run, kind);
+        // the filter of a push has had the record, but no worker
+        int deliveries = kind == JobOutcome.Kind.EXCLUDED ? Math.max(0, run.deliveries - 1) : run.deliveries;
+        outcomes.add(
+                run.partition,
+                run.first,
+                run.end(),
+                outcome(kind, nowMs)
+                        .setDeliveries(deliveries)
+                        .setReason(run.reason)
+                        .build());
         open.remove(run);
     }
 
     void refillRate(ClockReading now) {
-        rate.refill(settings().limits(), now, history.lastDeliveryMs);
+        rate.refill(settings().limits(), now, summary.getLastDeliveryMs());
     }
 
-    /** How many more records its limits of rate and concurrency allow now. */
-    int deliveriesLeft() {
+    /** How many more records a request may get now, by the limits of rate and concurrency and the state of the endpoint. */
+    int deliveriesLeft(Exchange request, long nowMs) {
+        boolean isPush = request.getNode() == Ids.PUSH_NODE;
+        if (isPush && !endpoint.isOpen(nowMs)) {
+            return 0;
+        } else if (request.getIgnoresLimits()) {
+            return Integer.MAX_VALUE;
+        }
         int concurrency = settings().limits().concurrency();
-        return concurrency == 0
+        int left = concurrency == 0
                 ? rate.available()
                 : (int) Math.min(rate.available(), concurrency - open.count(State.LOCKED));
+        return isPush ? Math.min(left, defined().definition().getPush().getConcurrency() - open.pushed()) : left;
     }
 
     private void forget(PartitionState partition) {
-        history.setExpiredInRemovedTopics(history.expiredInRemovedTopics
+        isSummaryDirty = true;
+        summary.setExpired(summary.getExpired()
                 + partition.expired
                 + partition.backlog()
                 + partition.open.stream().mapToLong(run -> run.count).sum());
@@ -236,9 +311,11 @@ final class QueueState {
     void delete() {
         List.copyOf(partitions.values()).forEach(this::forget);
         members.removeAll();
-        schedules.removeIf(_ -> true);
-        history.setExpiredInRemovedTopics(0);
-        history.setLastDeliveryMs(0);
+        schedules.removeAll();
+        summary.clear();
+        endpoint.replay(PushStatus.getDefaultInstance());
+        isSummaryDirty = true;
+        defined = null;
     }
 
     /** The position of the partition has to be stored. */
@@ -257,6 +334,10 @@ final class QueueState {
                 && limits.hasMemory(open.heapBytes(), runs * InFlightRange.HEAP_BYTES);
     }
 
+    boolean hasMemoryFor(long bytes) {
+        return limits.hasMemory(open.heapBytes() + schedules.heapBytes(), bytes);
+    }
+
     /** Why the queue takes no records. */
     String whyFull() {
         return open.limitedCount() < limits.maxOpenRecords()
@@ -266,29 +347,45 @@ final class QueueState {
 
     /** Adds the records that store the changes since the last call. */
     void store(List<QueueRecord> into) {
+        // in this order, nothing leaves the log before what replaces it is there
+        schedules.store(id, isUpgraded, into);
+        storeOutcomes(into);
         open.store(id, into);
         for (PartitionState partition : dirtyPartitions) {
             boolean exists = partitions.get(partition.id) == partition;
             if (exists || partition.isStored) {
                 partition.isStored = exists;
-                into.add(new QueueRecord(
-                        StoredKey.newBuilder()
-                                .setQueue(id)
-                                .setPosition(partition.message)
-                                .build(),
-                        exists
-                                ? StoredValue.newBuilder()
-                                        .setPosition(partition.stored())
-                                        .build()
-                                : null));
+                Position.Builder position = isUpgraded
+                        ? partition.stored().setFormat(EarlierOutcomes.PRESENT_FORMAT)
+                        : earlier.withLimits(partition.stored(), partition);
+                into.add(QueueRecord.of(
+                        keyOf(id).setPosition(partition.message),
+                        exists ? position : null,
+                        StoredValue.Builder::setPosition));
             }
         }
         dirtyPartitions.clear();
         members.store(id, into);
-        history.store(into);
-        finished.store(into);
-        schedules.store(id, into);
-        reportMemory(open.heapBytes(), history.heapBytes() + finished.heapBytes());
+        earlier.deleteSlots(isUpgraded || defined == null, into);
+        schedules.earlier.store(id, into);
+        reportMemory(open.heapBytes() + schedules.heapBytes(), outcomes.heapBytes());
+    }
+
+    private void storeOutcomes(List<QueueRecord> into) {
+        outcomes.store((slot, block) -> {
+            if (isUpgraded) {
+                into.add(QueueRecord.of(keyOf(id).setOutcomes(slot), block, StoredValue.Builder::setOutcomes));
+            } else {
+                earlier.store(slot, block, into);
+            }
+        });
+        if (isSummaryDirty && isUpgraded) {
+            Summary.Builder stored = defined == null ? null : summary.setPush(endpoint.stored());
+            into.add(QueueRecord.of(keyOf(id).setSummary(true), stored, StoredValue.Builder::setSummary));
+        } else if (isSummaryDirty) {
+            earlier.store(summary.build(), into);
+        }
+        isSummaryDirty = false;
     }
 
     void freeMemory() {

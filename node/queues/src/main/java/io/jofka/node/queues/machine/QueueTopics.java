@@ -1,7 +1,6 @@
 package io.jofka.node.queues.machine;
 
 import io.jofka.node.queues.proto.Definition;
-import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.shard.Topics;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,9 +16,12 @@ public interface QueueTopics extends Topics {
 
     Optional<Defined> queue(long id);
 
+    /** Whether all nodes can read the present format of stored records. */
+    boolean isUpgraded();
+
     /** The topic's {@code retention.ms}; 0 if that has no limit, or if the topic also deletes by size or key. */
     long timeRetentionMs(UUID topicId);
 
-    /** Maps a time to the next due time of the schedule, or to {@link Long#MAX_VALUE}. */
-    LongUnaryOperator dueTimes(Schedule schedule);
+    /** Maps a time to the next due time of an expression, or to {@link Long#MAX_VALUE}. */
+    LongUnaryOperator dueTimes(String cron, String zone);
 }

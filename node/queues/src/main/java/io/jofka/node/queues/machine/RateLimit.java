@@ -8,7 +8,9 @@ final class RateLimit {
     private static final int SLOW_TOKEN_MS = 1_000;
 
     private QueueSettings.Limits limits = new QueueSettings.Limits(0, 0, 1);
-    private double tokens = 1;
+    /** A new queue, and a new limit, start with the whole burst. */
+    private double tokens = Double.MAX_VALUE;
+
     private long refilledMs = Long.MIN_VALUE;
     private int uncommitted;
     private int unreported;
@@ -26,8 +28,10 @@ final class RateLimit {
     /** @param lastDeliveryMs the stored time, by the wall clock; 0 if there is none */
     void refill(QueueSettings.Limits current, ClockReading now, long lastDeliveryMs) {
         limits = current;
-        if (limits.rate() > 0 && refilledMs != Long.MIN_VALUE) {
-            add(now.ms() - refilledMs);
+        if (limits.rate() == 0) {
+            tokens = Double.MAX_VALUE;
+        } else if (refilledMs != Long.MIN_VALUE || tokens > 0) {
+            add(refilledMs == Long.MIN_VALUE ? 0 : now.ms() - refilledMs);
         } else if (isSlow()) {
             add(Math.clamp(now.wallMs() - lastDeliveryMs, 0, Math.ceilDiv(limits.periodMs(), limits.rate())));
             tokens = Math.min(1, tokens);

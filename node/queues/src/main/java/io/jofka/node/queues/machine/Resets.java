@@ -2,91 +2,66 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
-import java.util.List;
+import io.jofka.node.queues.proto.Start;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /** Moves the positions of a queue. */
 record Resets(QueueState queue, Seek request, long nowMs) {
-    Outcome<Reply.Builder> apply() {
+    /** Skips the jobs that it passes, and replies with the number of the open ones among them. */
+    Outcome<Reply.Builder> seek() {
+        Reply.Builder reply = Reply.newBuilder();
+        return move(reply, (partition, start) -> {
+            long before = partition.position;
+            reply.addEarlierPositions(before);
+            for (InFlightRange run : OpenRecords.between(partition, 0, start.getOffset() - 1)) {
+                InFlightRange passed = queue.open.splitOut(run, 0, start.getOffset() - 1);
+                reply.setRecords(reply.getRecords() + passed.count);
+                JobCommands.purge(queue, passed, JobOutcome.Kind.SKIPPED, nowMs);
+            }
+            queue.seek(partition, start);
+            queue.outcomes.set(
+                    partition,
+                    before,
+                    start.getOffset(),
+                    QueueState.outcome(JobOutcome.Kind.SKIPPED, nowMs).build());
+        });
+    }
+
+    Outcome<Reply.Builder> restore() {
+        return move(Reply.newBuilder(), (partition, start) -> {
+            queue.seek(partition, start);
+            queue.outcomes.set(
+                    partition,
+                    0,
+                    start.getOffset(),
+                    OutcomeRange.vague(JobOutcome.Kind.FINISHED, nowMs / JobOutcomes.MINUTE_MS));
+        });
+    }
+
+    private Outcome<Reply.Builder> move(Reply.Builder reply, BiConsumer<PartitionState, Start> move) {
         if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
             return Outcome.rejected(
                     Fault.NON_EMPTY_GROUP,
                     "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
         }
-        if (!request.getOffsetsList().stream()
-                .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
-            return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
-        }
-        if (!request.getKeepsJobs() && request.getOffsetsList().stream().anyMatch(this::reachesCancelled)) {
-            return Outcome.rejected(
-                    Fault.POLICY_VIOLATION,
-                    "The reset would deliver cancelled records. Use 'jofka queue reset', which leaves them out, or add includeCancelled.");
-        }
-        List<Seek.To> targets = request.getOffsetsList().stream()
-                .filter(to -> !request.getOnlyBack() || distance(to) <= 0)
-                .toList();
-        if (targets.size() < request.getOffsetsCount() && targets.stream().allMatch(to -> distance(to) == 0)) {
-            return Outcome.rejected(
-                    Fault.POLICY_VIOLATION,
-                    "There is nothing to replay: the queue has not reached that time yet. To skip its earlier records, reset it to offsets or to latest.");
-        }
-        Reply.Builder reply = Reply.newBuilder();
-        targets.forEach(to -> apply(to, reply));
-        if (!request.getDryRun()) {
-            queue.open.dropFreeSlots();
-        }
-        return new Outcome.Ok<>(reply);
-    }
-
-    private void apply(Seek.To to, Reply.Builder reply) {
-        PartitionState partition = partition(to);
-        long offset = to.getStart().getOffset();
-        boolean stays =
-                request.getKeepsJobs() && distance(to) <= 0 && (!partition.open.isEmpty() || reachesCancelled(to));
-        (stays ? reply.addKeptBuilder() : reply.addMovedBuilder())
-                .setPartition(partition.message)
-                .setOffset(partition.position);
-        if (request.getDryRun()) {
-            return;
-        }
-        for (InFlightRange run : OpenRecords.between(partition, 0, offset - 1)) {
-            long end = Math.min(offset, run.end());
-            reply.setRemoved(reply.getRemoved() + (stays && !run.isRepeat ? 0 : end - run.first));
-            if (run.isRepeat) {
-                queue.open.remove(queue.open.splitOut(run, 0, offset - 1));
-            } else if (!stays) {
-                queue.finished.add(partition, run.first, end, Ending.Cause.SKIPPED, nowMs);
+        for (Seek.To to : request.getOffsetsList()) {
+            PartitionState partition = queue.find(to.getPartition());
+            if (partition == null) {
+                return Outcome.rejected(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
+            } else if (to.hasFrom() && to.getFrom() != partition.position) {
+                return Outcome.rejected(
+                        Fault.OVERLOADED, "The queue has taken new records meanwhile. Repeat the reset.");
             }
         }
-        // also if it stays, in case the log has lost the position
-        queue.markDirty(partition);
-        if (stays) {
-            return;
-        }
-        long before = partition.position;
-        queue.seek(partition, to.getStart());
-        if (request.getRestores()) {
-            queue.finished.setCause(partition, 0, offset, Ending.Cause.DONE);
-            queue.finished.forgetMinutesUntil(partition, nowMs / FinishedRecords.MINUTE_MS);
-        } else if (offset > before) {
-            queue.finished.add(partition, before, offset, Ending.Cause.SKIPPED, nowMs);
-        }
-    }
-
-    private boolean reachesCancelled(Seek.To to) {
-        return !request.getIncludesCancelled()
-                && queue.finished.hasCancelled(partition(to), to.getStart().getOffset());
-    }
-
-    /** Negative for a move backwards. */
-    private long distance(Seek.To to) {
-        return to.getStart().getOffset() - partition(to).position;
-    }
-
-    private PartitionState partition(Seek.To to) {
-        return Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition())));
+        request.getOffsetsList()
+                .forEach(to -> move.accept(Objects.requireNonNull(queue.find(to.getPartition())), to.getStart()));
+        // in case the log has lost records
+        queue.partitions.values().forEach(queue::markDirty);
+        queue.open.dropFreeSlots();
+        return new Outcome.Ok<>(reply);
     }
 }

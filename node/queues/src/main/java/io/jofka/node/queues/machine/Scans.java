@@ -1,5 +1,6 @@
 package io.jofka.node.queues.machine;
 
+import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
@@ -51,7 +52,7 @@ final class Scans {
     }
 
     static void apply(QueueState queue, PartitionScan result, long nowMs) {
-        PartitionState partition = queue.partitions.get(Ids.of(result.getPartition()));
+        PartitionState partition = queue.find(result.getPartition());
         if (partition == null || partition.scanNumber != result.getNumber()) {
             return;
         }
@@ -90,24 +91,32 @@ final class Scans {
         long logStart = result.getLogStart();
         if (logStart != partition.logStart) {
             partition.logStart = logStart;
-            queue.finished.deleteBefore(partition, logStart);
+            queue.outcomes.deleteBefore(partition, logStart);
+            queue.markDirty(partition);
         }
         for (InFlightRange run : OpenRecords.between(partition, 0, logStart - 1)) {
             if (run.state != State.LOCKED && run.state != State.DYING) {
                 new Acknowledgements(queue, nowMs).expire(queue.open.splitOut(run, 0, logStart - 1));
             }
         }
+        if (partition.position < logStart) {
+            queue.outcomes.set(
+                    partition,
+                    partition.position,
+                    logStart,
+                    QueueState.outcome(JobOutcome.Kind.EXPIRED, nowMs).build());
+        }
         while (!partition.spans.isEmpty() && partition.firstOf(partition.spans.getFirst()) < logStart) {
             Span span = partition.spans.getFirst();
             int count = (int) Math.min(partition.remainingIn(span), logStart - partition.firstOf(span));
             partition.expired += partition.take(count).count;
-            partition.historyStart = partition.position;
+
             queue.markDirty(partition);
         }
         if (partition.scanOffset < logStart) {
             partition.expired += logStart - partition.scanOffset - result.getSkippedBeforeStart();
             partition.scanOffset = logStart;
-            partition.historyStart = logStart;
+
             partition.scanEpoch = -1;
         }
     }
@@ -120,7 +129,7 @@ final class Scans {
             }
             partition.position = result.getNext();
             partition.epoch = result.getLastEpoch();
-            queue.history.restart(partition);
+            queue.forgetFromPosition(partition);
             queue.markDirty(partition);
         }
         partition.scanAgain();

@@ -1,113 +1,201 @@
 package io.jofka.node.queues.machine;
 
-import io.jofka.node.queues.proto.EarlierExpression;
-import io.jofka.node.queues.proto.Pause;
+import io.jofka.node.queues.proto.Backlog;
+import io.jofka.node.queues.proto.BacklogOrBuilder;
 import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleOrBuilder;
+import io.jofka.node.queues.proto.ScheduleState;
+import io.jofka.node.queues.proto.ScheduleUpdate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
-/** The times of a schedule. They follow from its expressions and pauses alone, so a change never alters the past, whether or not it has fired yet. */
-public final class ScheduleTimes {
-    /** Of pauses, and of earlier expressions. */
-    public static final int MAX_HISTORY = 10;
+/**
+ * Which times a schedule produces. It knows only its present expression, so a change moves the times that it still owes to its backlog.
+ *
+ * @param parser gives the function from a time to the next due time of an expression in a zone, or to {@link Long#MAX_VALUE}
+ */
+public record ScheduleTimes(BiFunction<String, String, LongUnaryOperator> parser) {
+    public static final int MAX_BACKLOG = 100;
 
-    private ScheduleTimes() {}
+    private static final int MAX_SKIPPED_IN_A_STEP = 200;
 
-    public static boolean isPaused(Schedule schedule) {
-        return schedule.getPausesCount() > 0
-                && schedule.getPausesList().getLast().getUntilMs() == 0;
+    /** The time of the next record; {@link Long#MAX_VALUE} if there is none. */
+    long nextMs(Schedule schedule) {
+        if (schedule.getState().getPendingMs() > 0) {
+            return schedule.getState().getPendingMs();
+        }
+        return schedule.getPaused()
+                ? Long.MAX_VALUE
+                : firstMs(owed(schedule.getBacklogList())
+                        .findFirst()
+                        .orElseGet(() -> present(schedule, 0).build()));
     }
 
-    /** Changes nothing if the schedule is in that state. */
-    public static Schedule withPaused(Schedule schedule, boolean paused, long timeMs) {
-        Schedule.Builder next = schedule.toBuilder();
-        if (paused && !isPaused(schedule)) {
-            if (schedule.getPausesCount() == MAX_HISTORY) {
-                forgetUntil(next, schedule.getPauses(0).getUntilMs()).removePauses(0);
-            }
-            next.addPausesBuilder().setFromMs(timeMs);
-        } else if (!paused && isPaused(schedule)) {
-            next.getPausesBuilder(schedule.getPausesCount() - 1).setUntilMs(timeMs);
-        }
-        return next.build();
+    private long firstMs(BacklogOrBuilder times) {
+        return parser.apply(times.getCron(), times.getZone()).applyAsLong(times.getAfterMs());
     }
 
-    /** The present expression keeps the times up to {@code timeMs}. */
-    public static Schedule withExpression(Schedule schedule, String cron, String zone, long timeMs) {
-        if (schedule.getCron().equals(cron) && schedule.getZone().equals(zone)) {
-            return schedule;
+    private Stream<Backlog> owed(List<Backlog> backlog) {
+        return backlog.stream()
+                .filter(times -> times.getAfterMs() < times.getUntilMs() && firstMs(times) <= times.getUntilMs());
+    }
+
+    /** The times of the present expression that it has not reached. */
+    private static Backlog.Builder present(ScheduleOrBuilder schedule, long untilMs) {
+        return Backlog.newBuilder()
+                .setCron(schedule.getCron())
+                .setZone(schedule.getZone())
+                .setAfterMs(schedule.getReachedMs())
+                .setUntilMs(untilMs)
+                .setSkipsMissed(schedule.getSkipsMissed());
+    }
+
+    private Schedule.Builder withBacklog(Schedule.Builder schedule, List<Backlog> backlog) {
+        return schedule.clearBacklog().addAllBacklog(owed(backlog).toList());
+    }
+
+    /** Makes the next time pending, or skips some. Call it when that time has come. */
+    Schedule.Builder advance(Schedule schedule, long nowMs, boolean hasUnfinishedJob) {
+        Schedule.Builder next = withBacklog(schedule.toBuilder(), schedule.getBacklogList());
+        boolean isPresent = next.getBacklogCount() == 0;
+        boolean isRewound = !isPresent && next.getBacklog(0).getResentMs() > 0;
+        if (schedule.getSkipsWhileUnfinished() && hasUnfinishedJob && !isRewound) {
+            return isPresent ? next.setReachedMs(nowMs) : next.removeBacklog(0);
         }
-        Schedule.Builder next = schedule.toBuilder();
-        if (schedule.getEarlierCount() == MAX_HISTORY) {
-            forgetUntil(next, schedule.getEarlier(0).getUntilMs()).removeEarlier(0);
+        Backlog.Builder times = isPresent ? present(schedule, nowMs) : next.getBacklogBuilder(0);
+        boolean skips = true;
+        for (int i = 0; skips && i < MAX_SKIPPED_IN_A_STEP; i++) {
+            times.setAfterMs(firstMs(times));
+            skips = times.getSkipsMissed() && firstMs(times) <= times.getUntilMs();
         }
-        return next.addEarlier(EarlierExpression.newBuilder()
-                        .setCron(schedule.getCron())
-                        .setZone(schedule.getZone())
-                        .setUntilMs(timeMs))
-                .setCron(cron)
-                .setZone(zone)
+        next.getStateBuilder().setPendingMs(skips ? 0 : times.getAfterMs()).setResentMs(times.getResentMs());
+        return isPresent ? next.setReachedMs(times.getAfterMs()) : next;
+    }
+
+    /** @param wanted replaces all but the progress and the start of a schedule that has begun */
+    Schedule set(Optional<Schedule> before, Schedule wanted, long nowMs) {
+        Schedule old = before.filter(one -> one.getSinceMs() <= nowMs).orElse(null);
+        boolean paused = wanted.hasPaused()
+                ? wanted.getPaused()
+                : before.map(Schedule::getPaused).orElse(false);
+        Schedule.Builder next = wanted.toBuilder().setPaused(paused).setChangedMs(nowMs);
+        if (old == null) {
+            return next.setReachedMs(wanted.getSinceMs())
+                    .setState(ScheduleState.getDefaultInstance())
+                    .build();
+        }
+        next.setSinceMs(old.getSinceMs())
+                .setReachedMs(old.getReachedMs())
+                .addAllBacklog(old.getBacklogList())
+                .setTimesChangedMs(old.getTimesChangedMs())
+                .setTimesChanges(old.getTimesChanges())
+                .setState(old.getState());
+        return changed(old, next, nowMs);
+    }
+
+    Schedule update(Schedule old, ScheduleUpdate update, long nowMs) {
+        Schedule changed = update.hasPaused()
+                ? changed(old, old.toBuilder().setPaused(update.getPaused()).setChangedMs(nowMs), nowMs)
+                : old;
+        if (!update.hasRewindToMs()) {
+            return changed;
+        }
+        // the times that it still owes are not repeated
+        long pendingMs = changed.getState().getPendingMs();
+        long untilMs = owed(changed.getBacklogList())
+                .mapToLong(Backlog::getAfterMs)
+                .reduce(pendingMs > 0 ? pendingMs - 1 : Math.min(nowMs, changed.getReachedMs()), Math::min);
+        Backlog repeat = present(changed, untilMs)
+                .setAfterMs(Math.max(update.getRewindToMs(), changed.getSinceMs()))
+                .setSkipsMissed(false)
+                .setResentMs(nowMs)
+                .build();
+        return withBacklog(
+                        changed.toBuilder(),
+                        Stream.concat(Stream.of(repeat), changed.getBacklogList().stream())
+                                .toList())
                 .build();
     }
 
-    private static Schedule.Builder forgetUntil(Schedule.Builder schedule, long timeMs) {
-        return schedule.setSinceMs(Math.max(schedule.getSinceMs(), timeMs)).setHasForgotten(true);
-    }
-
-    /**
-     * The new id makes the coordinator forget the last time that has fired.
-     *
-     * @param reachedMs how far it had come. The times up to there do not count as missed
-     */
-    public static Schedule rewound(Schedule schedule, long newId, long toMs, long reachedMs) {
-        return schedule.toBuilder()
-                .setId(newId)
-                .setRewoundMs(toMs)
-                .setRepeatsUntilMs(Math.max(schedule.getRepeatsUntilMs(), reachedMs))
+    /** A change never alters the past, whether or not that has fired yet. */
+    private Schedule changed(Schedule old, Schedule.Builder next, long nowMs) {
+        if (old.getCron().equals(next.getCron())
+                && old.getZone().equals(next.getZone())
+                && old.getPaused() == next.getPaused()) {
+            return next.build();
+        }
+        List<Backlog> backlog = new ArrayList<>(old.getBacklogList());
+        if (!old.getPaused()) {
+            backlog.add(present(old, nowMs).build());
+        }
+        return withBacklog(next, backlog)
+                .setReachedMs(Math.max(old.getReachedMs(), nowMs))
+                .setTimesChangedMs(nowMs)
+                .setTimesChanges(old.getTimesChanges() + 1)
                 .build();
     }
 
-    /**
-     * Maps a time to the next one of the schedule; to {@link Long#MAX_VALUE} if that lies in the present pause.
-     *
-     * @param parser gives the times of a schedule's expression and zone
-     */
-    static LongUnaryOperator dueTimes(Schedule schedule, Function<Schedule, LongUnaryOperator> parser) {
-        LongUnaryOperator expressions = expressions(schedule, parser);
-        return afterMs -> {
-            long dueMs = expressions.applyAsLong(
-                    Math.max(afterMs, Math.max(schedule.getSinceMs(), schedule.getRewoundMs())));
-            for (Pause pause : schedule.getPausesList()) {
-                if (dueMs > pause.getFromMs() && pause.getUntilMs() == 0) {
-                    return Long.MAX_VALUE;
-                } else if (dueMs > pause.getFromMs() && dueMs <= pause.getUntilMs()) {
-                    dueMs = expressions.applyAsLong(pause.getUntilMs());
-                }
-            }
-            return dueMs;
-        };
+    /** Whether a restore replaces the definition of the cluster by the saved one. */
+    public static boolean replaces(Schedule saved, Optional<Schedule> live) {
+        return !saved.getCron().isEmpty()
+                && live.map(one -> saved.getChangedMs() > one.getChangedMs()).orElse(true);
     }
 
-    private static LongUnaryOperator expressions(Schedule schedule, Function<Schedule, LongUnaryOperator> parser) {
-        LongUnaryOperator present = parser.apply(schedule);
-        List<EarlierExpression> earlier = schedule.getEarlierList();
-        return afterMs -> {
-            long fromMs = afterMs;
-            for (EarlierExpression one : earlier) {
-                if (fromMs < one.getUntilMs()) {
-                    long dueMs = parser.apply(Schedule.newBuilder()
-                                    .setCron(one.getCron())
-                                    .setZone(one.getZone())
-                                    .build())
-                            .applyAsLong(fromMs);
-                    if (dueMs <= one.getUntilMs()) {
-                        return dueMs;
-                    }
-                    fromMs = one.getUntilMs();
-                }
-            }
-            return present.applyAsLong(fromMs);
-        };
+    /** From when on the schedule in the cluster has had its present times, as far as a restore needs to know. */
+    private static long unchangedSinceMs(Schedule saved, Schedule live) {
+        return Math.max(saved.getReachedMs(), Math.max(live.getSinceMs(), live.getTimesChangedMs()));
+    }
+
+    private static boolean isOneChangeBehind(Schedule saved, Schedule live) {
+        return !saved.getCron().isEmpty()
+                && saved.getSinceMs() == live.getSinceMs()
+                && live.getTimesChanges() <= saved.getTimesChanges() + 1;
+    }
+
+    /** A restore cannot repeat the times after the saved ones up to this one, since the schedule has had others in between. */
+    public static long unknownUntilMs(Schedule saved, Schedule live) {
+        return replaces(saved, Optional.of(live)) || isOneChangeBehind(saved, live)
+                ? saved.getReachedMs()
+                : unchangedSinceMs(saved, live);
+    }
+
+    /**
+     * Continues after the last record that a restored topic has. The newer definition stays.
+     *
+     * @param saved only its name and its progress, if the backup lacks it
+     */
+    Schedule restore(Schedule saved, Optional<Schedule> live) {
+        // the next epoch fences a record that is still on its way
+        ScheduleState.Builder state =
+                live.map(Schedule::getState).orElse(ScheduleState.getDefaultInstance()).toBuilder()
+                        .setLastMs(saved.getState().getLastMs())
+                        .setPendingMs(saved.getState().getPendingMs())
+                        .setResentMs(saved.getState().getResentMs())
+                        .setPartition(saved.getState().getPartition())
+                        .setLastJob(saved.getState().getLastJob());
+        state.setEpoch(state.getEpoch() + 1);
+        if (replaces(saved, live)) {
+            return saved.toBuilder().setState(state).build();
+        }
+        Schedule now = live.orElseThrow();
+        long unchangedMs = unchangedSinceMs(saved, now);
+        List<Backlog> backlog = new ArrayList<>(saved.getBacklogList());
+        if (isOneChangeBehind(saved, now) && !saved.getPaused()) {
+            backlog.add(present(saved, unchangedMs).setSkipsMissed(false).build());
+        }
+        if (!now.getPaused()) {
+            backlog.add(present(now, now.getReachedMs())
+                    .setAfterMs(unchangedMs)
+                    .setSkipsMissed(false)
+                    .build());
+        }
+        return withBacklog(now.toBuilder(), backlog)
+                .setReachedMs(Math.max(unchangedMs, now.getReachedMs()))
+                .setState(state)
+                .build();
     }
 }

@@ -1,191 +1,363 @@
 package io.jofka.node.queues.machine;
 
+import static io.jofka.node.queues.machine.QueueRecord.keyOf;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Fired;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.queues.proto.ScheduleStatus;
-import io.jofka.node.queues.proto.StoredKey;
+import io.jofka.node.queues.proto.ScheduleView;
 import io.jofka.node.queues.proto.StoredValue;
 import io.jofka.node.shard.ClockReading;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.jofka.node.shard.Topics;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Fires the schedules of a queue. A due time is stored with its producer epoch before it is produced, so any coordinator can repeat it without a duplicate. */
+/**
+ * Keeps and fires the schedules of a queue. A due time is stored with its producer epoch before it is produced, so any coordinator can
+ * repeat it without a duplicate.
+ */
 final class Schedules {
     private static final int RETRY_MS = 1_000;
-    private static final int MAX_SKIPPED_IN_A_STEP = 200;
+    private static final int MAX_FIRING = 64;
+    private static final int MAX_STEP_SCHEDULES = 200;
+    private static final int PAGE_SCHEDULES = 1_000;
+    private static final int PAGE_BYTES = 1 << 20;
 
+    /** A schedule can be paused or rewound without free memory. */
+    private static final int FREE_GROWTH_BYTES = 1 << 10;
+
+    /** A schedule is kept encoded, which takes half the memory. */
     private static final class Timer {
-        Schedule schedule;
-        LongUnaryOperator dueTimes;
-        long nextMs;
+        final String name;
+        ByteString bytes = ByteString.EMPTY;
+        long lastMs;
+
+        /** The wall time of its next step. */
+        long wakeMs;
+
+        long firedMs;
         boolean isFiring;
-        /** Monotonic. */
-        long retryAtMs = Long.MIN_VALUE;
 
-        String problem = "";
+        Timer(String name) {
+            this.name = name;
+        }
 
-        Timer(Schedule schedule, LongUnaryOperator dueTimes) {
-            this.schedule = schedule;
-            this.dueTimes = dueTimes;
+        Schedule schedule() {
+            return Ids.parse(Schedule.parser(), bytes);
+        }
+
+        long heapBytes() {
+            return 200L + name.length() + bytes.size();
         }
     }
 
-    private final Map<Long, ScheduleState> states = new TreeMap<>();
-    private final Map<Long, Timer> timers = new TreeMap<>();
-    private final Map<String, Integer> partitions = new HashMap<>();
-    private final Set<Long> changed = new TreeSet<>();
+    final EarlierSchedules earlier = new EarlierSchedules();
+
+    private final QueueState queue;
+    private final NavigableMap<String, Timer> timers = new TreeMap<>();
+
+    /** Those that are not firing. */
+    private final NavigableSet<Timer> byWake =
+            new TreeSet<>(Comparator.<Timer>comparingLong(one -> one.wakeMs).thenComparing(one -> one.name));
+
+    private final NavigableMap<String, String> problems = new TreeMap<>();
+    private final Set<String> changed = new TreeSet<>();
+    private @Nullable QueueTopics topics;
+    private long heapBytes;
+    private int firing;
 
     /** Monotonic. */
     private long heldUntilMs = Long.MIN_VALUE;
 
-    void replay(long id, @Nullable StoredValue value) {
-        states.compute(id, (_, _) -> value == null ? null : value.getSchedule());
+    Schedules(QueueState queue) {
+        this.queue = queue;
     }
 
-    void define(Definition definition, QueueTopics topics) {
-        Set<Long> ids = new HashSet<>();
-        partitions.clear();
-        for (Schedule schedule : definition.getSchedulesList()) {
-            ids.add(schedule.getId());
-            topics.named(schedule.getTopic()).ifPresent(topic -> partitions.put(topic.name(), topic.partitions()));
-            Timer known = timers.get(schedule.getId());
-            if (known == null || !known.schedule.equals(schedule)) {
-                LongUnaryOperator dueTimes = ScheduleTimes.dueTimes(schedule, topics::dueTimes);
-                Timer timer = timers.computeIfAbsent(schedule.getId(), _ -> new Timer(schedule, dueTimes));
-                timer.schedule = schedule;
-                timer.dueTimes = dueTimes;
-                timer.nextMs = dueTimes.applyAsLong(
-                        Math.max(state(timer).getLastMs(), state(timer).getPendingMs()));
-            }
+    void replay(String name, @Nullable StoredValue value) {
+        put(name, value == null ? null : value.getSchedule());
+        changed.clear();
+    }
+
+    /** @param isUpgraded whether the log has the schedules, and not the definition */
+    void define(Definition definition, QueueTopics current, boolean isUpgraded) {
+        boolean isFirst = topics == null;
+        topics = current;
+        if (isFirst) {
+            timers.values().forEach(timer -> plan(timer, times().nextMs(timer.schedule())));
         }
-        // an earlier coordinator may have had newer metadata
-        removeIf(id -> !ids.contains(id) && id / Ids.MAX_SCHEDULES <= definition.getRevision());
+        if (isUpgraded) {
+            earlier.clear();
+        } else {
+            earlier.define(definition, this::put);
+        }
     }
 
-    void removeIf(Predicate<Long> isGone) {
-        states.keySet().stream().filter(isGone).forEach(changed::add);
-        states.keySet().removeIf(isGone);
-        timers.keySet().removeIf(isGone);
+    /** All have to be stored in the present format. */
+    void upgrade() {
+        changed.addAll(timers.keySet());
+        earlier.clear();
     }
 
-    private ScheduleState state(Timer timer) {
-        return states.getOrDefault(timer.schedule.getId(), ScheduleState.getDefaultInstance());
+    void removeAll() {
+        List.copyOf(timers.keySet()).forEach(name -> put(name, null));
+        earlier.clear();
     }
 
-    private void change(Timer timer, ScheduleState.Builder next) {
-        states.put(timer.schedule.getId(), next.build());
-        changed.add(timer.schedule.getId());
+    private ScheduleTimes times() {
+        return new ScheduleTimes(Objects.requireNonNull(topics)::dueTimes);
     }
 
-    void holdUntil(long monotonicMs) {
+    private Optional<Schedule> find(String name) {
+        return Optional.ofNullable(timers.get(name)).map(Timer::schedule);
+    }
+
+    private void put(String name, @Nullable Schedule schedule) {
+        Timer timer = timers.computeIfAbsent(name, Timer::new);
+        heapBytes -= timer.bytes.isEmpty() ? 0 : timer.heapBytes();
+        changed.add(name);
+        if (schedule == null) {
+            byWake.remove(timer);
+            timers.remove(name);
+            problems.remove(name);
+            return;
+        }
+        timer.bytes = schedule.toByteString();
+        timer.lastMs = schedule.getState().getLastMs();
+        heapBytes += timer.heapBytes();
+        earlier.put(schedule);
+        plan(timer, topics == null ? 0 : times().nextMs(schedule));
+    }
+
+    private void plan(Timer timer, long wakeMs) {
+        byWake.remove(timer);
+        timer.wakeMs = wakeMs;
+        if (!timer.isFiring) {
+            byWake.add(timer);
+        }
+    }
+
+    /** Decides the requests that list and change schedules. */
+    Outcome<Reply.Builder> decide(Request request, long nowMs) {
+        return switch (request.getKindCase()) {
+            case LIST_SCHEDULES -> new Outcome.Ok<>(page(request.getListSchedules()));
+            case GET_SCHEDULE -> view(request.getGetSchedule());
+            case SET_SCHEDULE ->
+                save(times().set(find(request.getSetSchedule().getName()), request.getSetSchedule(), nowMs));
+            case UPDATE_SCHEDULE ->
+                find(request.getUpdateSchedule().getName())
+                        .map(old -> save(times().update(old, request.getUpdateSchedule(), nowMs)))
+                        .orElseGet(() -> Outcome.rejected(Fault.NOT_FOUND, "The schedule was deleted."));
+            case RESTORE_SCHEDULE -> {
+                Schedule saved = request.getRestoreSchedule();
+                Optional<Schedule> live = find(saved.getName());
+                yield live.isEmpty() && saved.getPrincipalsCount() == 0
+                        ? view(saved.getName())
+                        : save(withPresentTopicId(times().restore(saved, live)));
+            }
+            default -> {
+                put(request.getDeleteSchedule(), null);
+                yield new Outcome.Ok<>(Reply.newBuilder());
+            }
+        };
+    }
+
+    /** A restored topic has the offset of the last job, but may have another id. */
+    private Schedule withPresentTopicId(Schedule restored) {
+        Schedule.Builder next = restored.toBuilder();
+        Offset job = restored.getState().getLastJob();
+        Objects.requireNonNull(topics)
+                .named(restored.getTopic())
+                .filter(_ -> job.hasPartition())
+                .map(topic -> Ids.toProto(topic.id(), job.getPartition().getPartition()))
+                .ifPresent(next.getStateBuilder().getLastJobBuilder()::setPartition);
+        return next.build();
+    }
+
+    private Outcome<Reply.Builder> save(Schedule schedule) {
+        Timer old = timers.get(schedule.getName());
+        long addedBytes = (long) schedule.getSerializedSize() - (old == null ? 0 : old.bytes.size());
+        if (schedule.getBacklogCount() > ScheduleTimes.MAX_BACKLOG) {
+            return Outcome.rejected(
+                    Fault.PRECONDITION_FAILED,
+                    "The schedule still owes times from before its last " + ScheduleTimes.MAX_BACKLOG
+                            + " changes. Let it catch up first, or delete it.");
+        } else if ((old == null || addedBytes > FREE_GROWTH_BYTES) && !queue.hasMemoryFor(addedBytes)) {
+            return Outcome.rejected(Fault.POLICY_VIOLATION, "The coordinator has no memory for more schedules.");
+        }
+        put(schedule.getName(), schedule);
+        return view(schedule.getName());
+    }
+
+    private Outcome<Reply.Builder> view(String name) {
+        Reply.Builder reply = Reply.newBuilder();
+        find(name).ifPresent(schedule -> reply.addSchedules(view(schedule)));
+        return new Outcome.Ok<>(reply);
+    }
+
+    private ScheduleView.Builder view(Schedule schedule) {
+        Timer timer = Objects.requireNonNull(timers.get(schedule.getName()));
+        long nextMs =
+                schedule.getState().getPendingMs() > 0 ? schedule.getState().getPendingMs() : timer.wakeMs;
+        return ScheduleView.newBuilder()
+                .setSchedule(schedule)
+                .setNextMs(nextMs == Long.MAX_VALUE ? 0 : nextMs)
+                .setProblem(problems.getOrDefault(schedule.getName(), ""));
+    }
+
+    private Reply.Builder page(String first) {
+        Reply.Builder reply = Reply.newBuilder();
+        long bytes = 0;
+        for (Timer timer : timers.tailMap(first).values()) {
+            if (reply.getSchedulesCount() == PAGE_SCHEDULES || bytes > PAGE_BYTES) {
+                return reply.setNextSchedule(timer.name);
+            }
+            reply.addSchedules(view(timer.schedule()));
+            bytes += timer.bytes.size();
+        }
+        return reply;
+    }
+
+    /** No schedule begins to fire until this monotonic time. */
+    void holdUntil(long monotonicMs, long nowMs, Reply.Builder reply) {
         heldUntilMs = monotonicMs;
+        reply.getDescriptionBuilder().addAllSchedules(earlierStatuses(nowMs));
+        if (firing == 0) {
+            reply.setFiredSum(
+                    timers.values().stream().mapToLong(one -> one.lastMs).sum());
+        }
     }
 
     /** Returns the monotonic time of the next step. */
-    long advance(ClockReading now, BiConsumer<Schedule, ScheduleState> fire) {
-        long waitMs = QueueMachine.TICK_MS;
-        for (Timer timer : timers.values()) {
-            boolean isPaused = state(timer).getPendingMs() == 0 && ScheduleTimes.isPaused(timer.schedule);
-            if (timer.isFiring || isPaused || now.ms() < heldUntilMs) {
-                continue;
+    long advance(ClockReading now, Consumer<Schedule> fire) {
+        for (int i = 0; i < MAX_STEP_SCHEDULES && waitMs(now) == 0; i++) {
+            Timer timer = byWake.getFirst();
+            Schedule schedule = timer.schedule();
+            if (schedule.getState().getPendingMs() == 0) {
+                schedule = begin(timer, schedule, now.wallMs());
             }
-            if (state(timer).getPendingMs() == 0 && timer.nextMs <= now.wallMs()) {
-                begin(timer, now.wallMs());
-            }
-            if (state(timer).getPendingMs() == 0) {
-                waitMs = Math.clamp(timer.nextMs - now.wallMs(), 0, waitMs);
-            } else if (now.ms() < timer.retryAtMs) {
-                waitMs = Math.min(waitMs, timer.retryAtMs - now.ms());
-            } else {
+            if (schedule.getState().getPendingMs() > 0) {
+                byWake.remove(timer);
                 timer.isFiring = true;
-                fire.accept(timer.schedule, state(timer));
+                firing++;
+                fire.accept(schedule);
             }
         }
-        return now.ms() + waitMs;
+        return now.ms() + waitMs(now);
     }
 
-    private void begin(Timer timer, long wallMs) {
-        for (int i = 0; i < MAX_SKIPPED_IN_A_STEP; i++) {
-            long dueMs = timer.nextMs;
-            timer.nextMs = timer.dueTimes.applyAsLong(dueMs);
-            if (!timer.schedule.getSkipsMissed()
-                    || dueMs <= timer.schedule.getRepeatsUntilMs()
-                    || timer.nextMs > wallMs) {
-                ScheduleState.Builder next = state(timer).toBuilder()
-                        .setPendingMs(dueMs)
-                        .setEpoch(state(timer).getEpoch() + 1)
-                        .setPartition(
-                                timer.schedule.getKeyHash() % partitions.getOrDefault(timer.schedule.getTopic(), 1));
-                change(timer, next.getEpoch() < Short.MAX_VALUE ? next : next.clearProducerId());
-                return;
-            }
+    private long waitMs(ClockReading now) {
+        return byWake.isEmpty() || firing >= MAX_FIRING || now.ms() < heldUntilMs
+                ? QueueMachine.TICK_MS
+                : Math.clamp(byWake.getFirst().wakeMs - now.wallMs(), 0, QueueMachine.TICK_MS);
+    }
+
+    private Schedule begin(Timer timer, Schedule schedule, long nowMs) {
+        Schedule.Builder next = times().advance(
+                        schedule, nowMs, isUnfinished(schedule.getState().getLastJob(), nowMs - timer.firedMs));
+        ScheduleState.Builder state = next.getStateBuilder();
+        if (state.getPendingMs() > 0) {
+            int partitions = Objects.requireNonNull(topics)
+                    .named(schedule.getTopic())
+                    .map(Topics.Topic::partitions)
+                    .orElse(1);
+            state.setEpoch(state.getEpoch() + 1).setPartition(schedule.getKeyHash() % partitions);
         }
+        if (state.getEpoch() >= Short.MAX_VALUE - 1) {
+            state.clearProducerId();
+        }
+        put(timer.name, next.build());
+        return next.build();
+    }
+
+    /** A job beyond the end of its partition was produced a moment ago, or was lost by a truncation. */
+    private boolean isUnfinished(Offset job, long ageMs) {
+        PartitionState partition = queue.find(job.getPartition());
+        if (partition != null && job.getOffset() >= partition.position) {
+            return job.getOffset() < partition.end || !partition.wasScanned || ageMs < 2 * QueueMachine.TICK_MS;
+        }
+        return partition != null
+                && OpenRecords.at(partition, job.getOffset()).stream().anyMatch(InFlightRange::isUnfinished);
     }
 
     void fired(Fired result, long nowMs) {
+        firing = Math.max(0, firing - 1);
         Timer timer = timers.get(result.getSchedule());
         if (timer == null || !timer.isFiring) {
             return;
         }
         timer.isFiring = false;
-        timer.problem = result.getProblem();
-        ScheduleState.Builder state = state(timer).toBuilder();
-        if (!timer.problem.isEmpty()) {
-            timer.retryAtMs = nowMs + RETRY_MS;
-        } else if (result.hasProducerId()) {
-            change(timer, state.setProducerId(result.getProducerId()).clearEpoch());
-        } else {
-            change(timer, state.setLastMs(state.getPendingMs()).clearPendingMs());
+        timer.firedMs = nowMs;
+        Schedule.Builder schedule = timer.schedule().toBuilder();
+        ScheduleState.Builder state = schedule.getStateBuilder();
+        if (!result.getProblem().isEmpty()) {
+            problems.put(timer.name, result.getProblem());
+            // many that fail try less often
+            plan(timer, nowMs + RETRY_MS + problems.size());
+            return;
         }
+        problems.remove(timer.name);
+        // a restore may have replaced the state meanwhile
+        if (state.build().equals(result.getAttempt()) && result.hasProducerId()) {
+            state.setProducerId(result.getProducerId()).clearEpoch();
+        } else if (state.build().equals(result.getAttempt())) {
+            state.setLastMs(state.getPendingMs())
+                    .clearPendingMs()
+                    .clearResentMs()
+                    .setLastJob(result.getJob());
+        }
+        put(timer.name, schedule.build());
     }
 
     /** Why one of them cannot produce its record, or empty. */
     String problem() {
-        return timers.values().stream()
-                .filter(timer -> !timer.problem.isEmpty())
-                .map(timer -> "Schedule " + timer.schedule.getName() + " fails. " + timer.problem)
-                .findFirst()
-                .orElse("");
+        return problems.isEmpty()
+                ? ""
+                : "Schedule " + problems.firstKey() + " fails. "
+                        + problems.firstEntry().getValue();
     }
 
-    List<ScheduleStatus> statuses(long wallMs) {
-        return timers.values().stream().map(timer -> status(timer, wallMs)).toList();
+    /** Empty unless the queue is in format 2. */
+    List<ScheduleStatus> earlierStatuses(long nowMs) {
+        return earlier.statuses(name -> {
+            Timer timer = Objects.requireNonNull(timers.get(name));
+            long owedMs =
+                    times().nextMs(timer.schedule().toBuilder().setPaused(false).build());
+            ScheduleView.Builder view = view(timer.schedule());
+            return ScheduleStatus.newBuilder()
+                    .setLastMs(timer.lastMs)
+                    .setNextMs(view.getNextMs())
+                    .setProblem(view.getProblem())
+                    .setReachedMs(Math.max(timer.lastMs, Math.min(nowMs, owedMs - 1)))
+                    .setIsFiring(timer.isFiring);
+        });
     }
 
-    private ScheduleStatus status(Timer timer, long wallMs) {
-        ScheduleState state = state(timer);
-        long owedMs = state.getPendingMs() > 0 ? state.getPendingMs() : timer.nextMs;
-        boolean hasNext = timer.nextMs != Long.MAX_VALUE && !ScheduleTimes.isPaused(timer.schedule);
-        return ScheduleStatus.newBuilder()
-                .setId(timer.schedule.getId())
-                .setLastMs(state.getLastMs())
-                .setNextMs(hasNext ? owedMs : state.getPendingMs())
-                .setProblem(timer.problem)
-                .setReachedMs(Math.max(state.getLastMs(), Math.min(wallMs, owedMs - 1)))
-                .setIsFiring(timer.isFiring)
-                .build();
+    long heapBytes() {
+        return heapBytes;
     }
 
-    /** Adds the records that store the changes since the last call. */
-    void store(long queue, List<QueueRecord> into) {
-        for (long id : changed) {
-            ScheduleState state = states.get(id);
-            into.add(new QueueRecord(
-                    StoredKey.newBuilder().setQueue(queue).setSchedule(id).build(),
-                    state == null
-                            ? null
-                            : StoredValue.newBuilder().setSchedule(state).build()));
+    /** Adds the records that store the changes since the last call, unless the queue is in format 2. */
+    void store(long id, boolean isUpgraded, List<QueueRecord> into) {
+        for (String name : isUpgraded ? changed : Set.<String>of()) {
+            into.add(QueueRecord.of(
+                    keyOf(id).setSchedule(name), find(name).orElse(null), StoredValue.Builder::setSchedule));
         }
         changed.clear();
     }

@@ -7,7 +7,6 @@ import io.jofka.node.records.expression.ExpressionFailure;
 import io.jofka.node.records.expression.WhereExpression;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -57,13 +56,6 @@ public record PushFilter(WhereExpression expression) {
     }
 
     private @Nullable ByteBuffer decoded(RecordPart part, String topic, LogRecord record, RecordDecoder decoder) {
-        JsonOut json = new JsonOut(0);
-
-        return (!expression.uses(part)
-                        || (part == RecordPart.KEY ? record.key() : record.value()) == null
-                        || decoder.decode(topic, part, record, false, expression.view(part), json)
-                                == RecordDecoder.NO_SCHEMA)
-                ? null
-                : ByteBuffer.wrap(json.array(), 0, json.length());
+        return expression.uses(part) ? decoder.json(topic, part, record, expression.view(part)) : null;
     }
 }

@@ -11,10 +11,11 @@ import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.machine.Responses;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Exchange;
-import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -36,15 +37,13 @@ final class PushWorker {
     private static final int WAIT_MS = 1_000;
 
     private static final int MAX_BYTES = 4 << 20;
-    /** Requests at the same time to an endpoint that keeps failing. */
-    private static final int MAX_PROBES = 2;
 
     private static final int FILTER_BATCH_RECORDS = 200;
     /** For the wait for a slot of the node, and for the acknowledgement. */
     private static final int SLACK_MS = 5_000;
 
     final QueueRef queue;
-    final EndpointHealth health;
+    final RecentRequests recent;
 
     /** Completes when its last request is acknowledged. */
     final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -57,16 +56,19 @@ final class PushWorker {
     private final String user;
     private final RunAsIdentity owner;
     private final Semaphore slots;
-    private final ThrottleLimit throttles = new ThrottleLimit();
+
     private final Phaser acknowledging = new Phaser(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private @Nullable PushFilter filter;
+
+    /** Why it sends nothing, or empty. */
+    private volatile String obstacle = "";
     /** Records that have passed the filter and were given back. Only these are received under the limits of the queue. */
     private int knownMatches;
 
     PushWorker(PushWorkers.Shared node, QueueRef queue, List<Attempt> earlier) {
         this.node = node;
-        this.health = new EndpointHealth(node.platform().clock(), earlier);
+        this.recent = new RecentRequests(node.platform().clock(), earlier);
         this.platform = node.platform();
         this.queues = node.admin().queues();
         this.queue = queue;
@@ -75,8 +77,15 @@ final class PushWorker {
         this.user = target.getPrincipals(0).substring(target.getPrincipals(0).indexOf(':') + 1);
         this.owner =
                 new RunAsIdentity(platform, target.getPrincipalsList(), target.getClientAddress(), target.getUser());
-        health.pushWasSet(target.getRevision());
+
         this.slots = new Semaphore(target.getConcurrency());
+    }
+
+    PushStatus status() {
+        return PushStatus.newBuilder()
+                .setStopped(obstacle)
+                .addAllAttempts(recent.attempts())
+                .build();
     }
 
     /** Requests in progress end by themselves. */
@@ -99,7 +108,7 @@ final class PushWorker {
     private void run() {
         Outcome<Destinations.Endpoint> endpoint = node.destinations().check(target.getUrl());
         if (!(endpoint instanceof Outcome.Ok<Destinations.Endpoint>(Destinations.Endpoint allowed))) {
-            health.stopped(node.destinations().problem(target.getUrl()).orElseThrow());
+            obstacle = node.destinations().problem(target.getUrl()).orElseThrow();
             return;
         }
         try (WebhookClient client =
@@ -118,8 +127,8 @@ final class PushWorker {
     /** Returns how long to wait before the next one. */
     private long step(WebhookClient client) throws InterruptedException {
         String authError = authorizationError();
-        health.stopped(authError);
-        long pauseMs = Math.max(health.pauseMs(), Math.ceilDiv(chargeQuota(0), 1_000_000));
+        obstacle = authError;
+        long pauseMs = Math.ceilDiv(chargeQuota(0), 1_000_000);
         if (!authError.isEmpty() || pauseMs > 0) {
             return authError.isEmpty() ? Math.min(pauseMs, WAIT_MS) : WAIT_MS;
         } else if (!slots.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
@@ -136,7 +145,7 @@ final class PushWorker {
                     ? round.matches
                     : (round.taken.isEmpty() && !round.isHeldBack) ? 0 : knownMatches - round.taken.size();
             for (Admitted one : round.taken) {
-                health.probed();
+
                 Thread.startVirtualThread(() -> deliver(client, one));
                 free--;
             }
@@ -197,9 +206,7 @@ final class PushWorker {
         }
 
         void receive(int free) {
-            boolean probes = health.isProbing();
-            isHeldBack = (probes && running >= MAX_PROBES)
-                    || (isLimited() && node.unresponsive().availablePermits() == 0);
+            isHeldBack = isLimited() && node.unresponsive().availablePermits() == 0;
             if (isHeldBack) {
                 return;
             }
@@ -208,9 +215,9 @@ final class PushWorker {
                         .receive(
                                 queue,
                                 Exchange.newBuilder()
-                                        .setMaxRecords(filtersOnly ? FILTER_BATCH_RECORDS : probes ? 1 : free)
+                                        .setMaxRecords(filtersOnly ? FILTER_BATCH_RECORDS : free)
                                         .setIgnoresLimits(filtersOnly)
-                                        .setPrefersNew(health.prefersNew())
+                                        .setNode(Ids.PUSH_NODE)
                                         .setMaxBytes(maxBytes)
                                         .setWaitMs(WAIT_MS)
                                         .setLockMs(target.getTimeoutMs() + 2 * SLACK_MS)
@@ -227,8 +234,8 @@ final class PushWorker {
 
         /** An idle endpoint gets one request to show that it responds. */
         private boolean isLimited() {
-            return health.isSilent()
-                    || (running + taken.size() > 0 && !health.hasRespondedWithin(target.getTimeoutMs()));
+            return recent.isSilent()
+                    || (running + taken.size() > 0 && !recent.hasRespondedWithin(target.getTimeoutMs()));
         }
 
         @Override
@@ -252,7 +259,7 @@ final class PushWorker {
                 if (isHeldBack) {
                     return false;
                 }
-                taken.add(new Admitted(PushWorkers.copyOf(delivery), weight));
+                taken.add(new Admitted(delivery.copy(), weight));
             }
             long _ = chargeQuota(delivery.sizeBytes());
             return true;
@@ -262,7 +269,6 @@ final class PushWorker {
         public boolean isWaiting(boolean waitedLong) {
             return stopped.getCount() > 0
                     && !isHeldBack
-                    && health.throttledMs() == 0
                     && isCurrent()
                     && authorizationError().isEmpty();
         }
@@ -332,32 +338,28 @@ final class PushWorker {
         }
     }
 
-    private void handleResponse(WebhookCall call, Deliveries.Delivery delivery, Ack.Builder ack) {
-        String error = call.attempt().getError();
-        Offset record = Ids.offset(delivery.partition(), delivery.record().offset());
-        health.record(
-                call.attempt().toBuilder()
-                        .setRecord(record)
-                        .setDeliveries(delivery.range().getDeliveries())
-                        .build(),
-                node.maxAttempts().getAsInt());
-        (error.isEmpty() ? node.succeeded() : node.failed()).increment();
-        ack.setReason(error);
-        if (error.isEmpty()) {
+    /** The coordinator judges the endpoint by the attempt, and may lengthen the delay or give the attempt back. */
+    private void handleResponse(Attempt.Builder response, Deliveries.Delivery delivery, Ack.Builder ack) {
+        Attempt attempt = response.setRecord(
+                        Ids.offset(delivery.partition(), delivery.record().offset()))
+                .setDeliveries(delivery.range().getDeliveries())
+                .setIsRetry(!delivery.range().getReason().isEmpty())
+                .build();
+        recent.add(attempt, node.maxAttempts().getAsInt());
+        (attempt.getError().isEmpty() ? node.succeeded() : node.failed()).increment();
+        ack.setReason(attempt.getError());
+        if (isCurrent()) {
+            ack.setAttempt(attempt);
+        }
+        if (attempt.getError().isEmpty()) {
             ack.setAction(Ack.Action.ACCEPT);
-            throttles.accepted(record);
-        } else if (call.isGone()) {
+        } else if (Responses.isGone(attempt.getStatus())) {
             pause();
             ack.setDurationMs(WAIT_MS);
-        } else if (call.asksToSlowDown()) {
-            // others go first, in case this record is the cause
-            ack.setDurationMs(health.throttle(call.retryAfterMs()) + WAIT_MS);
-            if (throttles.countsAsAttempt(record, platform.clock().nanos())) {
-                ack.setAction(Ack.Action.RELEASE).setKeepsBackoff(true);
-            }
         } else {
-            health.failed(!call.isBadRecord());
-            ack.setAction(Ack.Action.RELEASE).setDurationMs(call.retryAfterMs()).setKeepsBackoff(true);
+            ack.setAction(Ack.Action.RELEASE)
+                    .setDurationMs(attempt.getRetryAfterMs())
+                    .setKeepsBackoff(true);
         }
     }
 

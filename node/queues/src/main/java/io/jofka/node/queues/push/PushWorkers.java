@@ -2,7 +2,6 @@ package io.jofka.node.queues.push;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.Meters;
-import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
@@ -72,7 +71,7 @@ public final class PushWorkers implements AutoCloseable {
                 Meters.counter(metrics, "jofka.push.accepted", "Requests to webhooks that succeeded"),
                 Meters.counter(metrics, "jofka.push.failed", "Requests to webhooks that failed"));
         this.queues = admin.queues();
-        queues.describePushes(queue -> Optional.ofNullable(workers.get(queue)).map(worker -> worker.health.status()));
+        queues.describePushes(queue -> Optional.ofNullable(workers.get(queue)).map(PushWorker::status));
     }
 
     public void start() {
@@ -81,17 +80,6 @@ public final class PushWorkers implements AutoCloseable {
 
     static int slotsFor(int bytes) {
         return Math.min(SLOTS, 1 + bytes / SLOT_BYTES);
-    }
-
-    /** A record is a view of its batches, which a slow request must not keep in memory. */
-    static Deliveries.Delivery copyOf(Deliveries.Delivery delivery) {
-        return new Deliveries.Delivery(
-                delivery.topic(),
-                delivery.partition(),
-                delivery.record().copy(),
-                delivery.sizeBytes(),
-                delivery.range(),
-                delivery.lockId());
     }
 
     private synchronized void reconcileWorkers() {
@@ -106,11 +94,9 @@ public final class PushWorkers implements AutoCloseable {
             QueueRef next = wanted.get(worker.queue.name());
             if (next != null && worker.serves(next)) {
                 wanted.remove(next.name());
-                worker.health.pushWasSet(next.definition().getPush().getRevision());
+
             } else {
-                attempts.put(
-                        worker.queue.definition().getId(),
-                        worker.health.status().getAttemptsList());
+                attempts.put(worker.queue.definition().getId(), worker.recent.attempts());
                 worker.stop();
                 ending.put(worker.queue.name(), worker.ended);
                 workers.remove(worker.queue.name());

@@ -52,7 +52,12 @@ public final class Signatures {
         for (OldSecret old : target.getOlderSecretsList()) {
             signature += nowMs < old.getUntilMs() ? " " + sign(old.getSecret(), id + "." + seconds + ".", body) : "";
         }
-        return Map.of("webhook-id", id, "webhook-timestamp", seconds, "webhook-signature", signature);
+        String prefix = prefix(target);
+        return Map.of(prefix + "-id", id, prefix + "-timestamp", seconds, prefix + "-signature", signature);
+    }
+
+    public static String prefix(PushTarget target) {
+        return target.getHeaderPrefix().isEmpty() ? "webhook" : target.getHeaderPrefix();
     }
 
     private static String sign(ByteString secret, String prefix, ByteBuffer body) {

@@ -2,41 +2,37 @@ package io.jofka.node.queues.push;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
+import io.jofka.api.model.FailureReason;
 import io.jofka.node.common.Clock;
 import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.machine.Responses;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.server.Platform;
 import java.io.IOException;
 import java.net.UnknownHostException;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The result of one request to an endpoint. */
-public record WebhookCall(Attempt attempt, long retryAfterMs) {
-    private static final int TOO_MANY_REQUESTS = 429;
-    private static final int GONE = 410;
-    /** Statuses of an endpoint that works, but not for this record. */
-    private static final Set<Integer> BAD_RECORD = Set.of(400, 409, 413, 415, 422);
+/** Makes one request to an endpoint. */
+public final class WebhookCall {
+    private WebhookCall() {}
 
     /** Blocks. */
-    static WebhookCall post(WebhookClient client, WebhookMessage message, int timeoutMs, Clock clock) {
+    static Attempt.Builder post(WebhookClient client, WebhookMessage message, int timeoutMs, Clock clock) {
         Attempt.Builder attempt = Attempt.newBuilder().setTimeMs(clock.wallMs()).setDeliveries(1);
         long startNanos = clock.nanos();
-        long retryAfterMs = 0;
+
         try {
             WebhookResponse response = client.post(message.headers(), message.body(), timeoutMs);
-            retryAfterMs = response.retryAfterMs();
-            attempt.setStatus(response.status()).setError(error(response.status()));
+            attempt.setStatus(response.status())
+                    .setRetryAfterMs(response.retryAfterMs())
+                    .setError(error(response));
         } catch (UnknownHostException unknown) {
             attempt.setError("The host of the endpoint is unknown.");
         } catch (IOException failure) {
             attempt.setError(Deliveries.truncateReason("The request failed: " + failure.getMessage()));
         }
-        return new WebhookCall(
-                attempt.setDurationMs((int) TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos))
-                        .build(),
-                retryAfterMs);
+        return attempt.setDurationMs((int) TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos));
     }
 
     /** Posts a signed message that belongs to no record. Blocks; throws a problem if this node does not allow the URL. */
@@ -49,27 +45,18 @@ public record WebhookCall(Attempt attempt, long retryAfterMs) {
                             WebhookMessage.test(target, platform.node().random().nextUuid(), clock.wallMs()),
                             target.getTimeoutMs(),
                             clock)
-                    .attempt;
+                    .build();
         }
     }
 
-    private static String error(int status) {
-        if (status / 100 == 2) {
-            return "";
-        }
-        return "The endpoint " + (BAD_RECORD.contains(status) ? "rejected the record" : "responded") + " with status "
-                + status + (status == GONE ? ", which pauses the queue." : ".");
-    }
-
-    boolean isGone() {
-        return attempt.getStatus() == GONE;
-    }
-
-    boolean isBadRecord() {
-        return BAD_RECORD.contains(attempt.getStatus());
-    }
-
-    boolean asksToSlowDown() {
-        return attempt.getStatus() == TOO_MANY_REQUESTS || (retryAfterMs > 0 && !isBadRecord());
+    private static String error(WebhookResponse response) {
+        int status = response.status();
+        return status / 100 == 2
+                ? ""
+                : FailureReason.of(
+                        "The endpoint " + (Responses.rejectsRecord(status) ? "rejected the record" : "responded")
+                                + " with status " + status
+                                + (Responses.isGone(status) ? ", which pauses the queue." : "."),
+                        response.body());
     }
 }

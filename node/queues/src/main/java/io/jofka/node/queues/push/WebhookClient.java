@@ -29,7 +29,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Posts to one endpoint over HTTP/1.1. Unlike the JDK's client, it connects to the very address that it has checked. It
- * follows no redirects, and reads only the status and {@code Retry-After} of a response. Thread-safe; blocks.
+ * follows no redirects, and reads only the status, {@code Retry-After} and the text of a failure. Thread-safe; blocks.
  */
 final class WebhookClient implements AutoCloseable {
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(4);

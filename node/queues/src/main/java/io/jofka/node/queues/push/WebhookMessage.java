@@ -2,6 +2,7 @@ package io.jofka.node.queues.push;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.JsonText;
@@ -23,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -67,10 +69,10 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         WebhookMessage message =
                 signed(target, id, body, nowMs, delivery.range().getDeliveries());
         message.headers.putIfAbsent("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
-        if (delivery.range().getResentMs() != 0) {
+        long resentMs = Math.max(delivery.range().getResentMs(), DueTime.of(record, ScheduledRecords.RESENT_HEADER));
+        if (resentMs != 0) {
             message.headers.put(
-                    "Jofka-Resent-At",
-                    Instant.ofEpochMilli(delivery.range().getResentMs()).toString());
+                    "Jofka-Resent-At", Instant.ofEpochMilli(resentMs).toString());
         }
         record.headers().reversed().forEach(header -> message.forward(header, !target.getWholeRecord()));
         return message;
@@ -117,14 +119,17 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     /** Derives a message id that survives a restore. It includes the content, since another record may then get the offset. */
     static String id(String queue, String topic, int partition, LogRecord record) {
         Hasher hash = Hashing.sha256().newHasher();
-        // a due time that fires again after a restore gets another offset
-        if (record.headers().isEmpty() || !record.headers().getLast().name().equals(ScheduledRecords.DUE_TIME_HEADER)) {
+        List<RecordHeader> headers = record.headers().stream()
+                .filter(header -> !header.name().equals(ScheduledRecords.RESENT_HEADER))
+                .toList();
+        // a due time that fires again after a restore or rewind gets another offset
+        if (headers.isEmpty() || !headers.getLast().name().equals(ScheduledRecords.DUE_TIME_HEADER)) {
             hash.putInt(partition).putLong(record.offset()).putLong(record.timestampMs());
         }
         Stream.of(queue, topic).forEach(name -> put(hash, StandardCharsets.UTF_8.encode(name)));
         put(hash, record.key());
         put(hash, record.value());
-        for (RecordHeader header : record.headers()) {
+        for (RecordHeader header : headers) {
             put(hash, StandardCharsets.UTF_8.encode(header.name()));
             put(hash, header.value());
         }

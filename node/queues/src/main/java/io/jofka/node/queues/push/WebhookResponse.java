@@ -1,9 +1,11 @@
 package io.jofka.node.queues.push;
 
 import io.helidon.http.DateTime;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.HashMap;
 import java.util.Locale;
@@ -17,12 +19,13 @@ import java.util.regex.Pattern;
  * What matters of the response of an endpoint.
  *
  * @param retryAfterMs 0 if it names no time
+ * @param body of a failure, as far as it was read
  */
-record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
+record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection, String body) {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([1-5]\\d\\d)( .*)?");
     private static final int MAX_LINE = 16 << 10;
     private static final int MAX_HEADERS = 200;
-    private static final int MAX_SKIPPED_BYTES = 64 << 10;
+    private static final int MAX_BODY_BYTES = 64 << 10;
     private static final long MAX_RETRY_MS = TimeUnit.DAYS.toMillis(1);
 
     /** @param followsAnother whether stray bytes of an earlier response may have arrived late */
@@ -38,17 +41,21 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
             int status = Integer.parseInt(line.group(2));
             Map<String, String> headers = headers(in);
             if (status >= 200) {
-                boolean keeps = line.group(1).equals("1")
-                        && !headers.getOrDefault("connection", "")
+                boolean closes = !line.group(1).equals("1")
+                        || headers.getOrDefault("connection", "")
                                 .toLowerCase(Locale.ROOT)
-                                .contains("close")
-                        && ((status == 204 || status == 304)
-                                ? (!headers.containsKey("transfer-encoding")
-                                        && headers.getOrDefault("content-length", "0")
-                                                .equals("0"))
-                                : skipBody(in, headers));
+                                .contains("close");
+                boolean isSuccess = status / 100 == 2;
+                ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+                boolean isRead = (status == 204 || status == 304)
+                        ? (!headers.containsKey("transfer-encoding")
+                                && headers.getOrDefault("content-length", "0").equals("0"))
+                        : (!(closes && isSuccess) && readBody(in, headers, closes, body));
                 return new WebhookResponse(
-                        status, retryAfterMs(headers.getOrDefault("retry-after", "0"), nowMs), keeps);
+                        status,
+                        retryAfterMs(headers.getOrDefault("retry-after", "0"), nowMs),
+                        isRead && !closes,
+                        isSuccess ? "" : body.toString(StandardCharsets.UTF_8));
             }
         }
     }
@@ -71,14 +78,17 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
     }
 
     /** Returns whether the next response can follow. The status counts even if the body is broken. */
-    private static boolean skipBody(InputStream in, Map<String, String> headers) {
+    private static boolean readBody(
+            InputStream in, Map<String, String> headers, boolean closes, ByteArrayOutputStream body) {
         try {
             if (!headers.containsKey("transfer-encoding")) {
-                return skip(in, Integer.parseInt(headers.getOrDefault("content-length", "-1")), MAX_SKIPPED_BYTES);
+                String length =
+                        headers.getOrDefault("content-length", closes ? Integer.toString(MAX_BODY_BYTES) : "-1");
+                return copy(in, Integer.parseInt(length), MAX_BODY_BYTES, body);
             }
-            for (int left = MAX_SKIPPED_BYTES; ; ) {
+            for (int left = MAX_BODY_BYTES; ; ) {
                 int size = Integer.parseInt(line(in).split(";", 2)[0].strip(), 16);
-                if (!skip(in, size, left) || !line(in).isEmpty()) {
+                if (!copy(in, size, left, body) || !line(in).isEmpty()) {
                     return false;
                 } else if (size == 0) {
                     return true;
@@ -90,8 +100,10 @@ record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
         }
     }
 
-    private static boolean skip(InputStream in, int bytes, int max) throws IOException {
-        return bytes >= 0 && bytes <= max && in.readNBytes(bytes).length == bytes;
+    private static boolean copy(InputStream in, int bytes, int max, ByteArrayOutputStream body) throws IOException {
+        byte[] read = in.readNBytes(bytes >= 0 && bytes <= max ? bytes : 0);
+        body.writeBytes(read);
+        return read.length == bytes;
     }
 
     private static String line(InputStream in) throws IOException {

@@ -3,180 +3,185 @@ package io.jofka.node.queues.rest;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.model.DeadRecords;
-import io.jofka.node.access.AclOperation;
-import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.TimeText;
+import io.jofka.api.model.FailureReason;
+import io.jofka.api.model.RecordCount;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.queues.coordinator.QueueCoordination;
-import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.ScheduledRecords;
-import io.jofka.node.queues.proto.Ending;
+import io.jofka.node.queues.proto.JobCommand;
+import io.jofka.node.queues.proto.JobOutcome;
+import io.jofka.node.queues.proto.JobSelection;
+import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Range;
-import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.PushFilter;
 import io.jofka.node.records.read.OffsetSpec;
-import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.server.Platform;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects records by their state, key and due time. Throws problems for invalid fields. */
-record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, DeadRecords fields) {
-    private static final List<String> REMOVED = List.of("cancelled", "discarded", "skipped");
+/** Translates the body of a redrive or discard to commands. Use it on the thread of the request; throws problems for invalid fields. */
+record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
+
     private static final long MINUTE_MS = 60_000;
-    private static final String DONE = "done";
-    private static final String SCHEDULED = "scheduled";
-    private static final String RETRYING = "retrying";
-    private static final String RESENT = "resent";
+    private static final Set<State> FAILED = Set.of(State.DYING, State.DEAD);
 
-    boolean isPresent() {
-        return fields.state() != null || fields.key() != null || hasTimes();
+    /** All outcomes that can be opened again, or those that cannot have been a cancellation. */
+    static List<JobOutcome.Kind> outcomes(boolean withCancelled) {
+        return EnumSet.range(JobOutcome.Kind.NONE, JobOutcome.Kind.FORGOTTEN).stream()
+                .filter(kind ->
+                        withCancelled || (kind != JobOutcome.Kind.CANCELLED && kind != JobOutcome.Kind.FORGOTTEN))
+                .toList();
     }
 
-    boolean hasState() {
-        return fields.state() != null;
-    }
-
-    boolean selectsResent() {
-        return RESENT.equals(fields.state());
-    }
-
-    /** Empty if it selects open records. */
-    Optional<Resend> finished() {
-        String state = fields.state();
-        boolean hasPeriod = fields.finishedSince() != null || fields.finishedBefore() != null;
-        if (state != null && REMOVED.contains(state)) {
+    /** Returns the work, which can run on any thread. */
+    Supplier<RecordCount> translate(List<Offset> named, boolean isPreview) {
+        boolean isAll = Boolean.TRUE.equals(fields.all());
+        boolean resends = Boolean.TRUE.equals(fields.resend());
+        if (Stream.of(isAll, fields.records() != null, isSelection())
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw BodyFields.invalid(
+                    "",
+                    "Give either \"all\":true for all dead records, a list of records, or a state, key, reason or due time.");
+        } else if (resends && (discards || fields.records() == null)) {
+            throw BodyFields.invalid(
+                    "/resend",
+                    "Only a redrive of listed records takes 'resend'. To select others, use the state 'done'.");
+        } else if (Boolean.TRUE.equals(fields.includeCancelled()) && !resends) {
+            throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
+        } else if (Stream.of("cancelled", "discarded", "skipped").anyMatch(removed -> removed.equals(fields.state()))) {
             throw BodyFields.invalid(
                     "/state",
                     "Removing records cannot be undone. To run single ones anew, list them in a redrive with resend (--resend) and includeCancelled (--include-cancelled).");
+        } else if (!discards && "done".equals(fields.state())) {
+            return replay(isPreview);
+        } else if (fields.finishedSince() != null || fields.finishedBefore() != null) {
+            throw BodyFields.invalid(
+                    "/state", "A period in which records have finished needs a redrive with the state 'done'.");
+        } else if (isAll) {
+            return () -> open(
+                            discards ? JobCommand.Verb.PURGE : JobCommand.Verb.REQUEUE,
+                            Set.of(State.DEAD),
+                            UnaryOperator.identity(),
+                            isPreview)
+                    .withFailed(count(Set.of(State.DYING), UnaryOperator.identity()));
+        } else if (fields.records() == null) {
+            return selection(isPreview);
         }
-        if (!DONE.equals(state)) {
-            if (hasPeriod) {
-                throw BodyFields.invalid("/state", "A period in which records have finished needs the state 'done'.");
-            }
-            return Optional.empty();
+        JobCommand.Builder command = resends
+                ? JobSteps.command(JobCommand.Verb.REQUEUE, FAILED)
+                : JobSteps.command(
+                        discards ? JobCommand.Verb.CANCEL : JobCommand.Verb.RUN_NOW,
+                        EnumSet.range(State.READY, State.DEAD));
+        command.getJobsBuilder()
+                .addAllOutcomes(resends ? outcomes(Boolean.TRUE.equals(fields.includeCancelled())) : List.of());
+        UnaryOperator<List<Range>> filter = filter(_ -> true, resends);
+        return () -> jobs.changeNamed(command.build(), named, filter, isPreview);
+    }
+
+    boolean isSelection() {
+        return Stream.of(fields.state(), fields.key(), fields.reason(), fields.dueSince(), fields.dueBefore())
+                .anyMatch(Objects::nonNull);
+    }
+
+    private RecordCount open(
+            JobCommand.Verb verb, Set<State> states, UnaryOperator<List<Range>> filter, boolean isPreview) {
+        return jobs.changeOpen(JobSteps.command(verb, states).build(), filter, isPreview);
+    }
+
+    private long count(Set<State> states, UnaryOperator<List<Range>> filter) {
+        return open(JobCommand.Verb.REQUEUE, states, filter, true).records();
+    }
+
+    private Supplier<RecordCount> selection(boolean isPreview) {
+        JobCommand.Verb verb = discards
+                ? JobCommand.Verb.CANCEL
+                : fields.key() == null ? JobCommand.Verb.REQUEUE : JobCommand.Verb.RUN_NOW;
+        String name = fields.state();
+        if (name == null) {
+            UnaryOperator<List<Range>> filter = filter(_ -> true, false);
+            boolean purges = discards && fields.reason() != null;
+            Set<State> states = discards && !purges ? EnumSet.range(State.READY, State.DEAD) : FAILED;
+            return () -> {
+                // counted first, since the dead records wait too after their redrive
+                long waiting = discards ? 0 : count(Set.of(State.READY, State.DELAYED), filter);
+                return open(purges ? JobCommand.Verb.PURGE : verb, states, filter, isPreview)
+                        .withWaiting(waiting);
+            };
         }
+        List<String> names = List.of("ready", "delayed", "scheduled", "retrying", "dying", "dead", "resent", "done");
+        StateFilter state =
+                StateFilter.of(BodyFields.choice("state", name, names.subList(0, names.size() - (discards ? 1 : 0))));
+        if (discards && state == StateFilter.RESENT) {
+            // a repeat that has failed must not look done again
+            Predicate<Range> hasFailed = job -> job.getDeliveries() > 0 && job.getState() != State.LOCKED;
+            UnaryOperator<List<Range>> withdrawn = filter(state.and(hasFailed.negate()), false);
+            UnaryOperator<List<Range>> failed = filter(state.and(hasFailed), false);
+            return () -> open(JobCommand.Verb.PURGE, state.states(), withdrawn, isPreview)
+                    .withFailed(count(state.states(), failed));
+        }
+        UnaryOperator<List<Range>> filter = filter(state, false);
+        // a cancellation also counts the retries that are running
+        Set<State> states =
+                discards && state == StateFilter.RETRYING ? EnumSet.range(State.READY, State.DELAYED) : state.states();
+        return () -> open(verb, states, filter, isPreview);
+    }
+
+    private Supplier<RecordCount> replay(boolean isPreview) {
         if (fields.finishedSince() == null && fields.dueSince() == null && fields.key() == null) {
             throw BodyFields.invalid(
                     "/finishedSince",
                     "Select finished records with finishedSince (--finished-since), dueSince (--due-since) or a key.");
+        } else if (fields.reason() != null) {
+            throw BodyFields.invalid("/reason", "A reason selects only records that are not done.");
         }
-        long filterSinceMs = Math.ceilDiv(queue.definition().getFilterChangedMs(), MINUTE_MS) * MINUTE_MS;
-        if (earliestFinishMs() < filterSinceMs) {
-            throw BodyFields.invalid(
-                    "/finishedSince",
-                    "The push had another filter before " + TimeText.of(filterSinceMs)
-                            + ", so the queue does not know which records it posted then. Start at that time, list the records, or reset the queue to post all that match now.");
-        }
-        Resend.Builder selection = Resend.newBuilder().addCauses(Ending.Cause.DONE);
-        if (hasPeriod) {
-            selection
-                    .setSinceMs(timeMs("finishedSince", fields.finishedSince(), 0))
-                    .setBeforeMs(timeMs("finishedBefore", fields.finishedBefore(), Long.MAX_VALUE));
-            if (selection.getBeforeMs() <= selection.getSinceMs()) {
+        JobCommand.Builder command = JobSteps.command(JobCommand.Verb.REQUEUE, Set.of());
+        JobSelection.Builder done =
+                command.getJobsBuilder().addAllOutcomes(List.of(JobOutcome.Kind.DONE, JobOutcome.Kind.FINISHED));
+        if (fields.finishedSince() != null || fields.finishedBefore() != null) {
+            done.setSinceMs(minuteMs("finishedSince", fields.finishedSince(), 0))
+                    .setBeforeMs(minuteMs("finishedBefore", fields.finishedBefore(), Long.MAX_VALUE));
+            if (done.getBeforeMs() <= done.getSinceMs()) {
                 throw BodyFields.invalid("/finishedBefore", "'finishedBefore' must be later than 'finishedSince'.");
             }
         }
-        return Optional.of(selection.build());
+        UnaryOperator<List<Range>> filter = filter(_ -> true, true);
+        return () -> jobs.replay(command.build(), filter, isPreview);
     }
 
-    /** Records that have finished before this time are not selected; 0 if any can be. A due time is no bound, since jobs can be hurried. */
-    long earliestFinishMs() {
-        return timeMs("finishedSince", fields.finishedSince(), 0);
+    /** @param appliesPushFilter whether it leaves out what the push of the queue would not post */
+    private UnaryOperator<List<Range>> filter(Predicate<Range> byState, boolean appliesPushFilter) {
+        String reason = fields.reason();
+        Predicate<Range> byRange = reason == null
+                ? byState
+                : byState.and(StateFilter.reason(BodyFields.text("/reason", reason, FailureReason.MAX_LENGTH)));
+        String where = appliesPushFilter ? jobs.queue().definition().getPush().getWhere() : "";
+        UnaryOperator<List<Range>> byContent =
+                fields.key() == null && fields.dueSince() == null && fields.dueBefore() == null && where.isEmpty()
+                        ? UnaryOperator.identity()
+                        : new RangeFilter(
+                                jobs.admin().queues().reader().cursor(),
+                                where.isEmpty() ? condition() : condition().and(passing(PushFilter.of(where))));
+        return ranges -> byContent.apply(ranges.stream().filter(byRange).toList());
     }
 
-    private boolean hasTimes() {
-        return fields.dueSince() != null || fields.dueBefore() != null;
-    }
-
-    Set<State> openStates(boolean discards) {
-        if (fields.state() == null) {
-            return EnumSet.range(discards ? State.READY : State.DYING, State.DEAD);
-        }
-        String state = BodyFields.choice(
-                "state",
-                fields.state(),
-                Stream.concat(
-                                Stream.of("ready", "delayed", SCHEDULED, RETRYING, "dying", "dead", RESENT),
-                                discards ? Stream.empty() : Stream.of(DONE))
-                        .toList());
-        return switch (state) {
-            case RESENT -> EnumSet.range(State.READY, State.DEAD);
-            case SCHEDULED -> Set.of(State.DELAYED);
-            case RETRYING ->
-                discards ? Set.of(State.READY, State.LOCKED, State.DELAYED) : Set.of(State.READY, State.DELAYED);
-            default -> Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
-        };
-    }
-
-    UnaryOperator<List<Range>> filter(boolean discards) {
-        Predicate<Range> byState = switch (Objects.requireNonNullElse(fields.state(), "")) {
-            // a repeat that has failed must not look done again
-            case RESENT ->
-                range -> range.getRepeat()
-                        && (!discards || range.getDeliveries() == 0 || range.getState() == State.LOCKED);
-            case SCHEDULED ->
-                range -> range.getDeliveries() == 0 && range.getReason().isEmpty();
-            case RETRYING ->
-                range -> range.getDeliveries() > (range.getState() == State.LOCKED ? 1 : 0)
-                        || !range.getReason().isEmpty();
-            default -> _ -> true;
-        };
-        return filter(byState);
-    }
-
-    /** The repeats that a withdrawal leaves open. */
-    UnaryOperator<List<Range>> failedRepeats() {
-        return filter(range -> range.getRepeat() && range.getDeliveries() > 0 && range.getState() != State.LOCKED);
-    }
-
-    private UnaryOperator<List<Range>> filter(Predicate<Range> byState) {
-        String where =
-                DONE.equals(fields.state()) ? queue.definition().getPush().getWhere() : "";
-        UnaryOperator<List<Range>> byContent = (fields.key() == null && !hasTimes() && where.isEmpty())
-                ? UnaryOperator.identity()
-                : new RangeFilter(
-                        queues.reader().cursor(),
-                        where.isEmpty() ? condition() : condition().and(passing(PushFilter.of(where))));
-        return ranges -> byContent.apply(ranges.stream().filter(byState).toList());
-    }
-
-    /** Keeps the records that the push of the queue, if any, would post. */
-    UnaryOperator<List<Range>> pushFilter() {
-        String where = queue.definition().getPush().getWhere();
-        return where.isEmpty()
-                ? UnaryOperator.identity()
-                : new RangeFilter(queues.reader().cursor(), passing(PushFilter.of(where)));
-    }
-
-    /** The queue stores a record that its push has excluded like one that is done. */
     private BiPredicate<TopicPartition, LogRecord> passing(PushFilter filter) {
-        CallerAccess caller = CallerAccess.current();
-        RecordDecoder decoder = platform.data()
-                .schemas()
-                .decoder(topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-        return (partition, record) -> filter.passes(
-                platform.images()
-                        .current()
-                        .topic(partition.topicId())
-                        .map(TopicImage::name)
-                        .orElse(""),
-                partition.partition(),
-                record,
-                decoder);
+        Platform platform = jobs.platform();
+        RecordDecoder decoder = platform.data().schemas().decoder(RecordWriter.mayDescribe());
+        return (partition, record) ->
+                filter.passes(platform.topicName(partition.topicId()), partition.partition(), record, decoder);
     }
 
     private BiPredicate<TopicPartition, LogRecord> condition() {
@@ -185,7 +190,8 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         if (beforeMs <= sinceMs) {
             throw BodyFields.invalid("/dueBefore", "'dueBefore' must be later than 'dueSince'.");
         }
-        boolean honorsDueTimes = queues.catalog().settings(queue.name()).honorsDueTimes();
+        boolean honorsDueTimes =
+                jobs.admin().queues().catalog().settings(jobs.queue().name()).honorsDueTimes();
         BiPredicate<TopicPartition, LogRecord> isInPeriod = (_, record) -> {
             long scheduledMs = DueTime.of(record, ScheduledRecords.DUE_TIME_HEADER);
             long dueMs = Math.max(
@@ -195,14 +201,21 @@ record JobQuery(Platform platform, QueueCoordination queues, QueueRef queue, Dea
         String key = fields.key();
         return key == null
                 ? isInPeriod
-                : isInPeriod.and(new KeyMatcher(platform, BodyFields.text("/key", key, KeyMatcher.MAX_KEY)));
+                : isInPeriod.and(new KeyMatcher(jobs.platform(), BodyFields.text("/key", key, KeyMatcher.MAX_KEY)));
+    }
+
+    /** A time ago is rounded down, since the queue knows only minutes. */
+    private long minuteMs(String name, @Nullable String text, long defaultMs) {
+        long ms = timeMs(name, text, defaultMs);
+        return text != null && OffsetSpec.isRelative(text) ? ms / MINUTE_MS * MINUTE_MS : ms;
     }
 
     private long timeMs(String name, @Nullable String text, long defaultMs) {
         if (text == null) {
             return defaultMs;
         }
-        if (OffsetSpec.parse(text, platform.clock().wallMs()).orElse(null) instanceof OffsetSpec.AtTime(long ms)) {
+        if (OffsetSpec.parse(text, jobs.platform().clock().wallMs()).orElse(null)
+                instanceof OffsetSpec.AtTime(long ms)) {
             return ms;
         }
         throw BodyFields.invalid("/" + name, "'" + name + "' must be a time such as 2026-01-01T00:00:00Z or -1h.");

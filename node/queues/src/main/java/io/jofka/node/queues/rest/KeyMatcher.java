@@ -1,12 +1,9 @@
 package io.jofka.node.queues.rest;
 
 import io.jofka.api.batch.LogRecord;
-import io.jofka.node.access.AclOperation;
-import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.records.search.JsonKey;
-import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonPath;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -30,12 +27,8 @@ final class KeyMatcher implements BiPredicate<TopicPartition, LogRecord> {
     private final JsonKey sameJson;
 
     KeyMatcher(Platform platform, String key) {
-        CallerAccess caller = CallerAccess.current();
         this.platform = platform;
-
-        this.decoder = platform.data()
-                .schemas()
-                .decoder(topic -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        this.decoder = platform.data().schemas().decoder(RecordWriter.mayDescribe());
         this.key = key.getBytes(StandardCharsets.UTF_8);
         this.sameJson = new JsonKey(this.key);
         this.whole = JsonPath.parse("", platform.data().limits().maxJsonDepth()).orElseThrow();
@@ -46,11 +39,7 @@ final class KeyMatcher implements BiPredicate<TopicPartition, LogRecord> {
         if (record.key() == null) {
             return false;
         }
-        String topic = platform.images()
-                .current()
-                .topic(partition.topicId())
-                .map(TopicImage::name)
-                .orElse("");
+        String topic = platform.topicName(partition.topicId());
         byte[] stored = new byte[record.key().remaining()];
         record.key().duplicate().get(stored);
         JsonOut json = new JsonOut(0);

@@ -1,16 +1,16 @@
 package io.jofka.node.queues.rest;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
+import io.jofka.node.queues.machine.Responses;
 import io.jofka.node.queues.proto.Attempt;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.OldSecret;
@@ -37,8 +37,11 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
     /** The example of Standard Webhooks: 10 attempts in 76 hours. */
     private static final String BACKOFF_MS = "5000,300000,1800000,7200000,18000000,36000000,50400000,72000000,86400000";
 
-    private static final PushTarget DEFAULTS =
-            PushTarget.newBuilder().setConcurrency(16).setTimeoutMs(15_000).build();
+    private static final PushTarget DEFAULTS = PushTarget.newBuilder()
+            .setConcurrency(16)
+            .setTimeoutMs(15_000)
+            .setDisableAfterMs(TimeUnit.DAYS.toMillis(5))
+            .build();
     private static final String ATTEMPTS = "10";
     private static final int MAX_OLD_SECRETS = 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
@@ -53,22 +56,32 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         ByteString secret = secret(spec);
         boolean replacesSecret = spec.secret() != null || Boolean.TRUE.equals(spec.rotateSecret());
         if (target.getHeadersCount() > 0 || !target.getWhere().isEmpty()) {
-            admin.requireUpgradedNodes();
+            admin.requireLevel(MetadataRecord.Feature.SCHEDULES_LEVEL);
+        }
+        if (!target.getHeaderPrefix().isEmpty()) {
+            admin.requireLevel(MetadataRecord.Feature.OUTCOMES_LEVEL);
         }
         String details = "origin=" + Destinations.origin(target.getUrl());
-        QueueRef changed = valueOrThrow(admin.audited("setQueuePush", queue.name(), details, () -> {
-                    if (!queue.definition().hasPush()) {
-                        admin.configure(queue.name(), defaultRetryConfigs(queue.name()), false);
-                    }
-                    return admin.change(
-                            queue.name(),
-                            false,
-                            next -> next.setPush(withSecrets(target, next, secret, replacesSecret)));
-                })
-                .join());
+        QueueRef changed = admin.runAudited("setQueuePush", queue.name(), details, () -> {
+            boolean wasGone = queue.definition().hasPush()
+                    && admin.queues().catalog().settings(queue.name()).paused()
+                    && Responses.isGone(admin.queues().describe(queue).getPush().getLastStatus());
+            if (!queue.definition().hasPush()) {
+                admin.configure(queue.name(), defaultRetryConfigs(queue.name()), false);
+            }
+            QueueRef next = admin.change(
+                    queue.name(), false, one -> one.setPush(withSecrets(target, one, secret, replacesSecret)));
+            if (wasGone && !target.getUrl().equals(queue.definition().getPush().getUrl())) {
+                admin.configure(queue.name(), List.of(QueueAdmin.set(QueueConfigs.PAUSED, "false")), false);
+            }
+            return next;
+        });
+        // the only response with a new secret must not depend on the coordinator
         boolean isNew = spec.secret() == null
                 && changed.definition().getPush().getSecret().equals(secret);
-        return QueueViews.push(changed, PushStatus.getDefaultInstance(), isNew ? Signatures.text(secret) : null);
+        return isNew || !queue.definition().hasPush()
+                ? QueueViews.push(changed, PushStatus.getDefaultInstance(), isNew ? Signatures.text(secret) : null)
+                : QueueViews.push(changed, admin.queues().describe(changed).getPush(), null);
     }
 
     private PushTarget.Builder target(PushSpec spec, PushTarget before) {
@@ -85,10 +98,25 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
         if (!where.isEmpty()) {
             var _ = PushFilter.of(where);
         }
+        String prefix = Objects.requireNonNullElse(spec.headerPrefix(), Signatures.prefix(before));
+        Map<String, String> headers = headers(spec, url, before);
+        if (!prefix.matches("[A-Za-z][A-Za-z0-9-]{0,49}(?<!-)")
+                || headers.keySet().stream()
+                        .anyMatch(name -> name.matches("(?i)" + prefix + "-(id|timestamp|signature)"))) {
+            throw BodyFields.invalid(
+                    "/headerPrefix",
+                    "The prefix is a name such as svix, without the last '-'. No header of the push may have a name that it makes.");
+        }
+        long disableAfterMs = Objects.requireNonNullElse(spec.disableAfterMs(), before.getDisableAfterMs());
+        if (disableAfterMs < 0) {
+            throw BodyFields.invalid("/disableAfterMs", "The time must be positive, or 0 for never.");
+        }
         return PushTarget.newBuilder()
+                .setHeaderPrefix(prefix.equals(Signatures.prefix(DEFAULTS)) ? "" : prefix)
+                .setDisableAfterMs(disableAfterMs)
                 .setUrl(url)
                 .setWhere(where)
-                .putAllHeaders(headers(spec, url, before))
+                .putAllHeaders(headers)
                 .setConcurrency(BodyFields.integer("concurrency", spec.concurrency(), 1, 256, before.getConcurrency()))
                 .setTimeoutMs(BodyFields.integer("timeoutMs", spec.timeoutMs(), 100, 120_000, before.getTimeoutMs()))
                 .setWholeRecord(
@@ -185,13 +213,9 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
 
     Attempt test(QueueRef queue) {
         requirePush(queue);
-        return valueOrThrow(admin.audited(
-                        "testQueuePush",
-                        queue.name(),
-                        "",
-                        () -> WebhookCall.test(
-                                platform, destinations, queue.definition().getPush()))
-                .join());
+        PushTarget target = queue.definition().getPush();
+        return admin.runAudited(
+                "testQueuePush", queue.name(), "", () -> WebhookCall.test(platform, destinations, target));
     }
 
     static void requirePush(QueueRef queue) {
@@ -202,11 +226,10 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
 
     void delete(QueueRef queue) {
         requirePush(queue);
-        var _ = valueOrThrow(admin.audited(
-                        "deleteQueuePush",
-                        queue.name(),
-                        "",
-                        () -> admin.change(queue.name(), false, Definition.Builder::clearPush))
-                .join());
+        admin.runAudited(
+                "deleteQueuePush",
+                queue.name(),
+                "",
+                () -> admin.change(queue.name(), false, Definition.Builder::clearPush));
     }
 }

@@ -1,20 +1,22 @@
 package io.jofka.node.queues.rest;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.coordinator.DeletedQueues;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRecords;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.rest.CallerAccess;
@@ -65,10 +67,14 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
             }
         }
         List<ConfigOp> ops = ConfigText.ops(given);
+        if (before.isEmpty()
+                && (spec.configs() == null || !spec.configs().containsKey(QueueConfigs.OFFSET_RESET.name()))) {
+            rejectRepeatedJobs(name, topics);
+        }
         checkDeadLetterTopic(name, next(ops, QueueConfigs.DEAD_LETTER_TOPIC), topics, !known.containsAll(topics));
         before.ifPresent(queue -> next(ops, QueueConfigs.ORDER).ifPresent(order -> checkOrder(queue, order)));
-        before.stream()
-                .flatMap(queue -> queue.definition().getSchedulesList().stream())
+        before.filter(_ -> !topics.containsAll(known)).stream()
+                .flatMap(queue -> new QueueSchedules(admin, queue).all().stream())
                 .filter(schedule -> !topics.contains(schedule.getTopic()) && known.contains(schedule.getTopic()))
                 .findFirst()
                 .ifPresent(schedule -> {
@@ -81,26 +87,42 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
         before.filter(_ -> !topics.containsAll(known)).ifPresent(queue -> prepareRemoval(queue, topics, isForced));
         if (Stream.of(QueueConfigs.RATE, QueueConfigs.CONCURRENCY)
                 .anyMatch(key -> !next(ops, key).orElse("0").equals("0"))) {
-            admin.requireUpgradedNodes();
+            admin.requireLevel(MetadataRecord.Feature.SCHEDULES_LEVEL);
         }
-        return valueOrThrow(admin.audited(
-                        before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
-                            if (before.isEmpty()) {
-                                admin.requireCreatable(name);
-                            }
-                            admin.configure(name, ops, false);
-                            return admin.setTopics(
-                                    name,
-                                    before.isEmpty(),
-                                    spec.topics() != null,
-                                    now -> spec.topics() == null ? now : topics);
-                        })
-                .join());
+        boolean resumes = next(ops, QueueConfigs.PAUSED).orElse("").equalsIgnoreCase("false");
+        return admin.runAudited(before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
+            if (before.isEmpty()) {
+                admin.requireCreatable(name);
+            }
+            admin.configure(name, ops, false);
+            boolean hasTopics = spec.topics() != null;
+            QueueRef changed = admin.setTopics(name, before.isEmpty(), hasTopics, now -> hasTopics ? topics : now);
+            return resumes && changed.definition().hasPush()
+                    ? admin.change(name, false, QueueChanges::resumePush)
+                    : changed;
+        });
+    }
+
+    /** A new revision enables the push, and ends its pause. */
+    private static void resumePush(Definition.Builder queue) {
+        if (queue.hasPush()) {
+            queue.getPushBuilder().setRevision(queue.getRevision());
+        }
+    }
+
+    private void rejectRepeatedJobs(String name, List<String> topics) {
+        new DeletedQueues(admin).formerTopic(name, topics).ifPresent(topic -> {
+            throw ProblemException.at(
+                    Fault.POLICY_VIOLATION,
+                    "/configs",
+                    "A deleted queue of this name has taken jobs from topic " + topic
+                            + ", so say where this one starts: " + QueueConfigs.OFFSET_RESET.name()
+                            + "=latest skips all records so far, and =earliest runs them again, also the done and cancelled ones.");
+        });
     }
 
     private void prepareRemoval(QueueRef queue, List<String> kept, boolean isForced) {
-        List<PartitionProgress> all =
-                valueOrThrow(admin.queues().describe(queue).join()).getPartitionsList();
+        List<PartitionProgress> all = admin.queues().describe(queue).getPartitionsList();
         List<TopicImage> removed = queue.topics().stream()
                 .filter(topic -> !kept.contains(topic))
                 .flatMap(topic -> platform.images().current().topic(topic).stream())
@@ -178,7 +200,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
     /** Open records have been stored with or without their keys. */
     private void checkOrder(QueueRef queue, String order) {
         if (!order.equals(admin.queues().catalog().value(queue.name(), QueueConfigs.ORDER))
-                && valueOrThrow(admin.queues().describe(queue).join()).getOpen() > 0) {
+                && admin.queues().describe(queue).getOpen() > 0) {
             throw ProblemException.at(
                     Fault.NON_EMPTY_GROUP,
                     "/configs/" + QueueConfigs.ORDER.name(),

@@ -1,7 +1,5 @@
 package io.jofka.node.queues.rest;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.QueueInfo;
@@ -23,6 +21,7 @@ import io.jofka.node.queues.proto.PartitionProgress;
 import io.jofka.node.queues.proto.PushStatus;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.queues.push.Destinations;
+import io.jofka.node.queues.push.Signatures;
 import io.jofka.node.records.produce.RecordReader;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.server.Platform;
@@ -39,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 record QueueViews(Platform platform, QueueCoordination queues) {
     /** Asks the coordinator, and the leaders for records that it has not seen yet. */
     QueueInfo describe(QueueRef queue) {
-        return describe(queue, QueueRepositioning.Skipped.NONE);
+        return describe(queue, QueueResets.Skipped.NONE);
     }
 
     /** @param removed the records that a reset has just skipped */
-    QueueInfo describe(QueueRef queue, QueueRepositioning.Skipped removed) {
-        Description.Builder known = valueOrThrow(queues.describe(queue).join()).toBuilder();
+    QueueInfo describe(QueueRef queue, QueueResets.Skipped removed) {
+        Description.Builder known = queues.describe(queue).toBuilder();
         boolean committed = queues.catalog().settings(queue.name()).readCommitted();
         ClusterImage image = platform.images().current();
         List<QueuePartition> partitions = new ArrayList<>();
@@ -56,7 +55,11 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                     .map(TopicImage::name)
                     .filter(QueueViews::mayDescribe)
                     .ifPresent(topic -> partitions.add(new QueuePartition(
-                            topic, partition.partition(), progress.getStart(), progress.getLag() + unseen)));
+                            topic,
+                            partition.partition(),
+                            progress.getStart(),
+                            progress.getLag() + unseen,
+                            progress.getHorizon() == 0 ? null : progress.getHorizon())));
         }
         partitions.sort(Comparator.comparing(QueuePartition::topic).thenComparingInt(QueuePartition::partition));
         return of(queue, known.build(), partitions, removed);
@@ -67,10 +70,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
     }
 
     QueueInfo of(
-            QueueRef queue,
-            Description known,
-            @Nullable List<QueuePartition> partitions,
-            QueueRepositioning.Skipped removed) {
+            QueueRef queue, Description known, @Nullable List<QueuePartition> partitions, QueueResets.Skipped removed) {
         Map<String, String> configs = new TreeMap<>();
         QueueConfigs.ALL.forEach(key -> configs.put(key.name(), queues.catalog().value(queue.name(), key)));
         return new QueueInfo(
@@ -84,7 +84,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 known.getDead(),
                 known.getExpired(),
                 TimeUnit.MILLISECONDS.toSeconds(known.getOldestMs()),
-                known.getBlocked().isEmpty() ? null : known.getBlocked(),
+                text(known.getBlocked()),
                 Boolean.parseBoolean(configs.get(QueueConfigs.PAUSED.name())),
                 known.getMembersCount(),
                 queues.coordinator(queue.name()),
@@ -99,7 +99,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
     static Push push(QueueRef queue, PushStatus status, @Nullable String secret) {
         PushTarget target = queue.definition().getPush();
         boolean whole = CallerAccess.current().isVisible(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, queue.name());
-        String error = status.getStopped().isEmpty() ? status.getLastError() : status.getStopped();
+        String error =
+                status.getStopped().isEmpty() || status.getDisabled() ? status.getLastError() : status.getStopped();
         return new Push(
                 whole ? target.getUrl() : Destinations.origin(target.getUrl()),
                 target.getConcurrency(),
@@ -114,12 +115,15 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 target.getHeadersCount() == 0
                         ? null
                         : target.getHeadersMap().keySet().stream().sorted().toList(),
-                text(target.getWhere()));
+                text(target.getWhere()),
+                time(status.getFailingSinceMs()),
+                target.getDisableAfterMs(),
+                Signatures.prefix(target));
     }
 
     private static String state(PushStatus status) {
         if (!status.getStopped().isEmpty()) {
-            return "stopped";
+            return status.getDisabled() ? "disabled" : "stopped";
         } else if (status.getThrottledUntilMs() > 0) {
             return "throttled";
         }

@@ -24,22 +24,18 @@ import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueuePositions;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Describe;
-import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Offset;
-import io.jofka.node.queues.proto.Range;
-import io.jofka.node.queues.proto.Redrive;
-import io.jofka.node.queues.proto.Resend;
+import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Seek;
-import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.push.Destinations;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.CallerAccess;
@@ -67,14 +63,13 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, describes and administers queues. */
@@ -115,14 +110,8 @@ public final class QueuesResource {
                                 && access.includeInList(ResourceType.GROUP, queue.name(), complete))
                         .toList(),
                 QueueRef::name);
-        List<CompletableFuture<Outcome<Description>>> asked = slice.map(queues::describe);
-        List<QueueInfo> items = new ArrayList<>();
-        for (int i = 0; i < asked.size(); i++) {
-            Outcome<Description> outcome = asked.get(i).join();
-            if (!(outcome instanceof Outcome.Rejected<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
-                items.add(views.of(slice.items().get(i), valueOrThrow(outcome), null, QueueRepositioning.Skipped.NONE));
-            }
-        }
+        List<QueueInfo> items = queues.describeAll(
+                slice.items(), (queue, known) -> views.of(queue, known, null, QueueResets.Skipped.NONE));
         return new QueuePage(items, slice.nextPageToken().orElse(null), slice.total());
     }
 
@@ -150,7 +139,8 @@ public final class QueuesResource {
     @Path("/{queue}")
     public Response delete(@PathParam("queue") String name) {
         var _ = valueOrThrow(
-                admin.delete(name, queues.catalog().ownConfigs(name).keySet()).join());
+                admin.delete(name, List.copyOf(queues.catalog().ownConfigs(name).keySet()))
+                        .join());
         return Response.noContent().build();
     }
 
@@ -168,7 +158,7 @@ public final class QueuesResource {
                     Fault.INVALID_PARAMETER,
                     "A replay takes no Idempotency-Key. It can be repeated safely if finishedBefore is in the past.");
         }
-        return change("redriveRecords", name, dead, Redrive.newBuilder(), dryRun);
+        return change("redriveRecords", name, dead, false, dryRun);
     }
 
     @POST
@@ -178,53 +168,20 @@ public final class QueuesResource {
             @PathParam("queue") String name,
             DeadRecords dead,
             @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
-        return change("discardRecords", name, dead, Redrive.newBuilder().setDiscards(true), dryRun);
+        return change("discardRecords", name, dead, true, dryRun);
     }
 
-    private RecordCount change(
-            String operation, String name, DeadRecords dead, Redrive.Builder change, boolean dryRun) {
-        change.setDryRun(dryRun);
+    private RecordCount change(String operation, String name, DeadRecords dead, boolean discards, boolean dryRun) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
-        change.setAll(Boolean.TRUE.equals(dead.all()))
-                .addAllRecords(offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED)));
-        JobQuery query = new JobQuery(platform, queues, queue, dead);
-        boolean isSelection = query.isPresent();
-        if (Stream.of(change.getAll(), dead.records() != null, isSelection)
-                        .filter(given -> given)
-                        .count()
-                != 1) {
-            throw BodyFields.invalid(
-                    "",
-                    "Give either \"all\":true for all dead records, a list of records, or a state, key or due time.");
-        }
-        change.setResends(Boolean.TRUE.equals(dead.resend()));
-        if (change.getResends() && (change.getDiscards() || dead.records() == null)) {
-            throw BodyFields.invalid(
-                    "/resend",
-                    "Only a redrive of listed records takes 'resend'. To select others, use the state 'done'.");
-        }
-        change.setIncludesCancelled(Boolean.TRUE.equals(dead.includeCancelled()));
-        if (change.getIncludesCancelled() && !change.getResends()) {
-            throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
-        }
-        change.setWithdraws(change.getDiscards() && query.selectsResent()).setExpedites(dead.key() != null);
-        Optional<Resend> finished = query.finished().filter(_ -> !change.getDiscards());
-        Set<State> states = finished.isPresent() ? Set.of() : query.openStates(change.getDiscards());
-        UnaryOperator<List<Range>> filter = query.filter(change.getDiscards());
-        UnaryOperator<List<Range>> pushFilter = change.getResends() ? query.pushFilter() : UnaryOperator.identity();
-        JobControl jobs = new JobControl(platform, admin, queue);
-        Supplier<RecordCount> ask = finished.isPresent()
-                ? () -> jobs.resend(finished.get(), query.earliestFinishMs(), filter, dryRun)
-                : () -> isSelection
-                        ? jobs.change(change.build(), query, states, filter)
-                        : jobs.change(change, pushFilter);
-        String details = isSelection
-                ? "state=" + Objects.requireNonNullElse(dead.state(), change.getDiscards() ? "any" : "dead") + " byKey="
-                        + (dead.key() != null)
-                : change.getAll() ? "all" : "records=" + change.getRecordsCount();
-        return change.getDryRun()
-                ? ask.get()
-                : valueOrThrow(admin.audited(operation, name, details, ask).join());
+        List<Offset> named = offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED));
+        JobQuery query = new JobQuery(new JobControl(platform, admin, queue), dead, discards);
+        Supplier<RecordCount> change = query.translate(named, dryRun);
+        String details = query.isSelection()
+                ? "state="
+                        + Objects.requireNonNullElse(dead.state(), discards && dead.reason() == null ? "any" : "dead")
+                        + " byKey=" + (dead.key() != null)
+                : dead.records() == null ? "all" : "records=" + named.size();
+        return dryRun ? change.get() : admin.runAudited(operation, name, details, change);
     }
 
     @GET
@@ -240,11 +197,9 @@ public final class QueuesResource {
                 || !queue.topics().contains(topic)) {
             throw new ProblemException(Fault.NOT_FOUND, "The queue has no such topic, partition and offset.");
         }
-        return new JobControl(platform, admin, queue)
-                .lookUp(Ids.offset(
-                        new TopicPartition(
-                                TopicLookup.find(platform.images(), topic).id(), Integer.parseInt(partition)),
-                        Long.parseLong(offset)));
+        TopicPartition at =
+                new TopicPartition(TopicLookup.find(platform.images(), topic).id(), Integer.parseInt(partition));
+        return new JobControl(platform, admin, queue).lookUp(Ids.offset(at, Long.parseLong(offset)));
     }
 
     private List<Offset> offsets(QueueRef queue, String member, List<RecordAddress> given) {
@@ -279,35 +234,29 @@ public final class QueuesResource {
         if (isForced && to != null) {
             throw BodyFields.invalid("/force", "'force' needs a list of offsets.");
         }
-        Seek.Builder seek = Seek.newBuilder()
-                .setIncludesCancelled(Boolean.TRUE.equals(reset.includeCancelled()))
-                .setRestores(isForced)
-                .setKeepsJobs(!isForced && !"latest".equals(to));
-        for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
-            TopicPartition partition = Ids.of(given.getPartition());
-            seek.addOffsets(
-                    admin.seekTo(partition, admin.offset(name, partition, new OffsetSpec.At(given.getOffset()))));
-        }
+        admin.catchUp();
+        Map<TopicPartition, OffsetSpec> specs = new LinkedHashMap<>();
+        offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))
+                .forEach(given -> specs.put(Ids.of(given.getPartition()), new OffsetSpec.At(given.getOffset())));
+        JobControl jobs = new JobControl(platform, admin, queue);
+        QueueResets resets =
+                new QueueResets(jobs, new QueuePositions(queues, queue), Boolean.TRUE.equals(reset.includeCancelled()));
+        Function<List<Seek.To>, QueueResets.Skipped> move = isForced ? resets::force : resets::move;
         if (to != null) {
             OffsetSpec spec = OffsetSpec.parse(to, platform.clock().wallMs())
                     .filter(parsed -> !(parsed instanceof OffsetSpec.At))
                     .orElseThrow(() -> BodyFields.invalid(
                             "/to", "'to' must be earliest, latest or a time such as 2026-01-01T00:00:00Z or -1h."));
-            seek.setOnlyBack(spec instanceof OffsetSpec.AtTime);
-            queue.topics().stream()
-                    .flatMap(topic -> platform.images().current().topic(topic).stream())
-                    .flatMap(topic ->
-                            topic.partitions().stream().map(one -> new TopicPartition(topic.id(), one.partition())))
-                    .forEach(
-                            partition -> seek.addOffsets(admin.seekTo(partition, admin.offset(name, partition, spec))));
+            move = spec instanceof OffsetSpec.AtTime ? resets::rewind : to.equals("latest") ? resets::skip : move;
+            jobs.records().partitions().forEach(partition -> specs.put(partition, spec));
         }
-        QueueRepositioning.Skipped skipped = valueOrThrow(admin.audited(
-                        "resetQueue",
-                        name,
-                        "partitions=" + seek.getOffsetsCount(),
-                        new QueueRepositioning(new JobControl(platform, admin, queue), seek.build())::run)
-                .join());
-        return views.describe(queue, skipped);
+        List<Seek.To> targets = specs.entrySet().stream()
+                .map(one -> admin.seekTo(one.getKey(), admin.offset(name, one.getKey(), one.getValue())))
+                .toList();
+        Function<List<Seek.To>, QueueResets.Skipped> chosen = move;
+        return views.describe(
+                queue,
+                admin.runAudited("resetQueue", name, "partitions=" + targets.size(), () -> chosen.apply(targets)));
     }
 
     @POST
@@ -323,12 +272,11 @@ public final class QueuesResource {
         } catch (IllegalArgumentException e) {
             throw BodyFields.invalid("/open", "'open' must be a page from a cut.");
         }
-        var _ = valueOrThrow(admin.audited(
-                        "restoreOpenRecords",
-                        name,
-                        "",
-                        () -> new QueueBackups(admin).restoreOpen(queue, Ids.of(first.getPartition()), open))
-                .join());
+        admin.runAudited(
+                "restoreOpenRecords",
+                name,
+                "",
+                () -> new QueueBackups(admin).restoreOpen(queue, Ids.of(first.getPartition()), open));
         return Response.noContent().build();
     }
 
@@ -336,7 +284,7 @@ public final class QueuesResource {
     @Path("/{queue}/saved-schedules")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response restoreSchedules(@PathParam("queue") String name, SavedSchedules saved) {
-        new ScheduleImports(admin).restore(name, saved);
+        new ScheduleImports(admin).restoreCut(name, saved);
         return Response.noContent().build();
     }
 
@@ -361,12 +309,9 @@ public final class QueuesResource {
     public PushAttemptList attempts(@PathParam("queue") String name) {
         QueueRef queue = QueueAccess.readable(queues.catalog(), name);
         PushChanges.requirePush(queue);
-        return new PushAttemptList(queues
-                .ask(queue.request().setDescribe(Describe.newBuilder().setAttempts(true)))
-                .getDescription()
-                .getPush()
-                .getAttemptsList()
-                .stream()
+        Reply reply =
+                queues.ask(queue.request().setDescribe(Describe.newBuilder().setAttempts(true)));
+        return new PushAttemptList(reply.getDescription().getPush().getAttemptsList().stream()
                 .map(views::attempt)
                 .toList());
     }
@@ -379,9 +324,9 @@ public final class QueuesResource {
 
     @GET
     @Path("/{queue}/schedules")
-    public ScheduleList schedules(@PathParam("queue") String name) {
-        return new ScheduleList(
-                new ScheduleChanges(platform, admin).list(QueueAccess.readable(queues.catalog(), name)));
+    public ScheduleList schedules(
+            @PathParam("queue") String name, @QueryParam("pageToken") @Nullable String pageToken) {
+        return new ScheduleChanges(platform, admin).list(QueueAccess.readable(queues.catalog(), name), pageToken);
     }
 
     @PUT

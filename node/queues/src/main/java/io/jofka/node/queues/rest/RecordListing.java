@@ -4,9 +4,10 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.FailureReason;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.UuidBytes;
-import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueReader;
 import io.jofka.node.queues.coordinator.QueueRecords;
@@ -35,10 +36,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Lists the records of a queue that are in one state or have one key, without locking them. Thread-safe. */
-public record RecordListing(Platform platform, QueueCoordination queues) {
+public record RecordListing(Platform platform, QueueAdmin admin) {
     private static final byte TOKEN_KIND = 6;
     private static final int TOKEN_BYTES = 40;
     private static final int DEFAULT_LIMIT = 100;
@@ -47,18 +49,34 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
     public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters parameters = Parameters.of(request);
-        String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
+        QueueCoordination queues = admin.queues();
         Optional<String> key = parameters.text("key", KeyMatcher.MAX_KEY);
-        Set<State> states = key.isPresent() && parameters.text("state").isEmpty()
-                ? EnumSet.range(State.READY, State.DEAD)
-                : Set.of(State.valueOf(state.toUpperCase(Locale.ROOT)));
+        Optional<String> reason = parameters.text("reason", FailureReason.MAX_LENGTH);
+        StateFilter state = StateFilter.of(parameters.choice(
+                "state",
+                reason.isPresent() ? "dead" : "ready",
+                "ready",
+                "locked",
+                "delayed",
+                "scheduled",
+                "retrying",
+                "dying",
+                "dead"));
+        boolean hasAllStates = key.isPresent() && parameters.text("state").isEmpty();
+        Set<State> states = hasAllStates ? EnumSet.range(State.READY, State.DEAD) : state.states();
         int limit = parameters.integer("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
         RecordFormat format = RecordFormat.of(parameters, false);
         Optional<Offset> from = parameters.text("pageToken").map(RecordListing::parseToken);
-        UnaryOperator<List<Range>> filter = key.<UnaryOperator<List<Range>>>map(
+        UnaryOperator<List<Range>> byKey = key.<UnaryOperator<List<Range>>>map(
                         text -> new RangeFilter(queues.reader().cursor(), new KeyMatcher(platform, text)))
                 .orElse(UnaryOperator.identity());
+        Predicate<Range> selects = state.and(StateFilter.reason(reason.orElse("")));
+        UnaryOperator<List<Range>> filter =
+                ranges -> byKey.apply(ranges.stream().filter(selects).toList());
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
+        if (hasAllStates) {
+            admin.catchUp();
+        }
         int maxBytes = QueueAccess.paceRead();
         DataContext context = platform.data();
         context.admission().requests().admit(() -> {
@@ -94,9 +112,9 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
                 continue;
             }
             // only a list of all states has records that the queue cannot take yet
-            QueueRecords.Uncommitted tail = states.size() > 1
+            QueueRecords.Uncommitted tail = states.containsAll(Set.of(State.READY, State.DEAD))
                     ? records.uncommitted(partition)
-                    : new QueueRecords.Uncommitted(Long.MAX_VALUE, Long.MAX_VALUE);
+                    : QueueRecords.Uncommitted.NONE;
             long next = order == 0 ? from.orElseThrow().getOffset() : 0;
             while (next < tail.end()) {
                 boolean isCommitted = next < tail.first();
@@ -120,16 +138,12 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
 
     /** Returns the token of the next page, if there is one. */
     private Optional<String> write(QueueRef queue, List<Listed> ranges, int limit, RecordArray records) {
-        QueueReader.Cursor cursor = queues.reader().cursor();
+        QueueReader.Cursor cursor = admin.queues().reader().cursor();
         int left = limit;
         for (Listed listed : ranges) {
             Range range = listed.range;
             TopicPartition partition = Ids.of(range.getPartition());
-            String topic = platform.images()
-                    .current()
-                    .topic(partition.topicId())
-                    .map(TopicImage::name)
-                    .orElse("");
+            String topic = platform.topicName(partition.topicId());
             for (long offset = range.getFirst();
                     offset <= Undelivered.last(range) && queue.topics().contains(topic);
                     offset++) {

@@ -53,12 +53,7 @@ final class Recount {
 
     private Optional<List<Range>> read(PartitionProgress progress) {
         TopicPartition partition = Ids.of(progress.getPartition());
-        boolean hasLeader = records.platform()
-                .images()
-                .current()
-                .partition(partition)
-                .filter(one -> one.leader() >= 0)
-                .isPresent();
+        boolean hasLeader = records.platform().leader(partition) >= 0;
         List<Range> ranges = new ArrayList<>();
         try {
             for (long next = progress.getScanned(); hasLeader && readsLeft-- > 0; ) {

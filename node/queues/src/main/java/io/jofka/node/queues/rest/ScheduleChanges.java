@@ -1,13 +1,13 @@
 package io.jofka.node.queues.rest;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
-
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ScheduleInfo;
+import io.jofka.api.model.ScheduleList;
 import io.jofka.api.model.SchedulePatch;
 import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
@@ -16,18 +16,18 @@ import io.jofka.node.common.TimeText;
 import io.jofka.node.queues.coordinator.CronTimes;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
-import io.jofka.node.queues.coordinator.RestoredSchedules;
+import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
-import io.jofka.node.queues.machine.Ids;
-import io.jofka.node.queues.machine.ScheduleTimes;
-import io.jofka.node.queues.proto.Definition;
-import io.jofka.node.queues.proto.DeletedSchedule;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Schedule;
-import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.queues.proto.ScheduleUpdate;
+import io.jofka.node.queues.proto.ScheduleView;
 import io.jofka.node.records.produce.SingleRecord;
 import io.jofka.node.records.produce.TopicTarget;
 import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
@@ -40,48 +40,56 @@ import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, checks and changes the schedules of a queue. Thread-safe; throws problems. */
 record ScheduleChanges(Platform platform, QueueAdmin admin) {
-    private static final int MAX_SCHEDULES = Ids.MAX_SCHEDULES;
-    private static final int MAX_BYTES = 512 << 10;
+    private static final int MAX_RECORD_BYTES = 256 << 10;
     private static final int MAX_CRON = 500;
     private static final Jsonb JSON = JsonbBuilder.create(new JsonbConfig().withNullValues(true));
 
-    List<ScheduleInfo> list(QueueRef queue) {
-        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
-        return queue.definition().getSchedulesList().stream()
-                .sorted(Comparator.comparing(Schedule::getName))
-                .map(schedule -> {
-                    ScheduleStatus status =
-                            statuses.getOrDefault(schedule.getId(), ScheduleStatus.getDefaultInstance());
-                    ScheduleSpec spec = spec(schedule);
-                    return new ScheduleInfo(
-                            schedule.getName(),
-                            new ScheduleSpec(
-                                    spec.cron(),
-                                    spec.timeZone(),
-                                    spec.missed(),
-                                    spec.topic(),
-                                    spec.key(),
-                                    spec.value(),
-                                    spec.headers(),
-                                    spec.since(),
-                                    ScheduleTimes.isPaused(schedule)),
-                            QueueViews.time(status.getLastMs()),
-                            QueueViews.time(status.getNextMs()),
-                            QueueViews.text(status.getProblem()),
-                            QueueViews.time(schedule.getSinceMs()));
-                })
-                .toList();
+    ScheduleList list(QueueRef queue, @Nullable String pageToken) {
+        // the smallest name after the last one
+        Reply page = new QueueSchedules(admin, queue)
+                .page(Paging.of(1, pageToken).after().map(last -> last + " ").orElse(""));
+        List<ScheduleInfo> items =
+                page.getSchedulesList().stream().map(ScheduleChanges::info).toList();
+        return new ScheduleList(
+                items,
+                page.getNextSchedule().isEmpty()
+                        ? null
+                        : Paging.token(items.getLast().name()));
+    }
+
+    private static ScheduleInfo info(ScheduleView view) {
+        Schedule schedule = view.getSchedule();
+        return new ScheduleInfo(
+                schedule.getName(),
+                with(spec(schedule), schedule.getTopic(), schedule.getPaused()),
+                QueueViews.time(schedule.getState().getLastMs()),
+                QueueViews.time(view.getNextMs()),
+                QueueViews.text(view.getProblem()),
+                QueueViews.time(schedule.getSinceMs()));
+    }
+
+    static ScheduleSpec with(ScheduleSpec spec, String topic, @Nullable Boolean paused) {
+        return new ScheduleSpec(
+                spec.cron(),
+                spec.timeZone(),
+                spec.missed(),
+                topic,
+                spec.key(),
+                spec.value(),
+                spec.headers(),
+                spec.since(),
+                paused,
+                spec.overlap());
     }
 
     static ScheduleSpec spec(Schedule schedule) {
@@ -90,93 +98,68 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
     }
 
     ScheduleInfo put(QueueRef queue, String name, ScheduleSpec given) {
-        Schedule wanted = parseSchedule(queue, name, given);
-        admin.requireUpgradedNodes();
-        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
-        return named(change("setSchedule", queue, name, next -> add(next, wanted, given, statuses)), name);
+        Schedule.Builder wanted = parseSchedule(queue, name, given).toBuilder();
+        Optional.ofNullable(given.paused()).ifPresent(wanted::setPaused);
+        long nowMs = platform.clock().wallMs();
+        Optional<Schedule> old = new QueueSchedules(admin, queue).find(name);
+        boolean hasBegun = old.filter(one -> one.getSinceMs() <= nowMs).isPresent();
+        long deletedMs = QueueSchedules.deletedMs(queue.definition(), name);
+        if (old.filter(one -> !one.getTopic().equals(wanted.getTopic())).isPresent()) {
+            throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
+        } else if (hasBegun && given.since() != null && wanted.getSinceMs() > nowMs) {
+            throw BodyFields.invalid(
+                    "/since",
+                    "The schedule has begun, so it cannot start later. To stop it for a while, set 'paused'.");
+        } else if (!hasBegun
+                && given.since() != null
+                && CronTimes.of(wanted.getCron(), wanted.getZone()).applyAsLong(wanted.getSinceMs()) <= deletedMs) {
+            throw BodyFields.invalid(
+                    "/since",
+                    "A schedule with this name was deleted at " + TimeText.of(deletedMs)
+                            + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, choose another name.");
+        }
+        return info(change("setSchedule", queue, name, request -> request.setSetSchedule(wanted))
+                .getSchedules(0));
     }
 
-    /** Returns when the coordinator knows the change, so no time fires after a pause. */
     ScheduleInfo patch(QueueRef queue, String name, SchedulePatch patch) {
-        Boolean paused = patch.paused();
-        String rewindTo = patch.rewindTo();
-        if (paused == null && rewindTo == null) {
+        ScheduleUpdate.Builder update = ScheduleUpdate.newBuilder().setName(name);
+        Optional.ofNullable(patch.paused()).ifPresent(update::setPaused);
+        Optional.ofNullable(patch.rewindTo()).ifPresent(time -> update.setRewindToMs(timeMs("rewindTo", time)));
+        if (!update.hasPaused() && !update.hasRewindToMs()) {
             throw BodyFields.invalid("", "Set 'paused', 'rewindTo' or both.");
-        }
-        long nowMs = platform.clock().wallMs();
-        long toMs = timeMs("rewindTo", rewindTo);
-        if (rewindTo != null && toMs > nowMs) {
+        } else if (update.getRewindToMs() > platform.clock().wallMs()) {
             throw BodyFields.invalid("/rewindTo", "'rewindTo' must be in the past.");
         }
-        if (rewindTo != null || Boolean.FALSE.equals(paused)) {
-            CallerAccess.current()
-                    .require(
-                            AclOperation.WRITE,
-                            ResourceType.TOPIC,
-                            removeExisting(queue.definition().toBuilder(), name).getTopic());
+        String topic = existing(queue, name).getTopic();
+        if (update.hasRewindToMs() || !update.getPaused()) {
+            CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, topic);
         }
-        Map<Long, ScheduleStatus> statuses = admin.scheduleStatuses(queue);
-        return named(
-                change("updateSchedule", queue, name, next -> {
-                    Schedule old = removeExisting(next, name);
-                    Schedule changed = paused == null
-                            ? old
-                            : ScheduleTimes.withPaused(old, paused, nowMs).toBuilder()
-                                    .setChangedMs(nowMs)
-                                    .build();
-                    requireNothingOwed(old, changed, statuses);
-                    next.addSchedules(
-                            rewindTo == null
-                                    ? changed
-                                    : rewound(changed, next.getRevision(), toMs, reachedMs(old, statuses)));
-                }),
-                name);
+        return info(change("updateSchedule", queue, name, request -> request.setUpdateSchedule(update))
+                .getSchedules(0));
     }
 
-    /** A rewind never moves a schedule forward. */
-    private static Schedule rewound(Schedule schedule, long revision, long toMs, long reachedMs) {
-        if (schedule.getHasForgotten() && toMs < schedule.getSinceMs()) {
-            throw BodyFields.invalid(
-                    "/rewindTo",
-                    "The schedule remembers only its last " + ScheduleTimes.MAX_HISTORY
-                            + " pauses and expressions, so it can go back to " + TimeText.of(schedule.getSinceMs())
-                            + " at most.");
-        }
-        return toMs < reachedMs
-                ? ScheduleTimes.rewound(schedule, revision * Ids.MAX_SCHEDULES, toMs, reachedMs)
-                : schedule;
+    void delete(QueueRef queue, String name) {
+        String known = existing(queue, name).getName();
+        admin.runAudited(
+                "deleteSchedule", queue.name(), details(name), () -> new QueueSchedules(admin, queue).delete(known));
     }
 
-    /** A schedule without a status was created or rewound a moment ago. */
-    private static long reachedMs(Schedule schedule, Map<Long, ScheduleStatus> statuses) {
-        ScheduleStatus status = statuses.get(schedule.getId());
-        return status == null ? Math.max(schedule.getSinceMs(), schedule.getRewoundMs()) : status.getReachedMs();
+    private Schedule existing(QueueRef queue, String name) {
+        return new QueueSchedules(admin, queue)
+                .find(name)
+                .orElseThrow(() -> new ProblemException(
+                        Fault.NOT_FOUND, "The queue has no schedule '" + Parameters.abbreviate(name) + "'."));
     }
 
-    /** The oldest pause or expression may be forgotten only when its times have fired. */
-    private static void requireNothingOwed(Schedule old, Schedule changed, Map<Long, ScheduleStatus> statuses) {
-        if (changed.getSinceMs() > Math.max(old.getSinceMs(), reachedMs(old, statuses))) {
-            throw new ProblemException(
-                    Fault.PRECONDITION_FAILED,
-                    "The schedule still owes times from before its last " + ScheduleTimes.MAX_HISTORY
-                            + " pauses or expressions. Let it catch up first, or delete it.");
-        }
+    @CanIgnoreReturnValue
+    Reply change(String operation, QueueRef queue, String name, UnaryOperator<Request.Builder> request) {
+        return admin.runAudited(
+                operation, queue.name(), details(name), () -> new QueueSchedules(admin, queue).change(request));
     }
 
-    List<ScheduleInfo> change(String operation, QueueRef queue, String name, Consumer<Definition.Builder> change) {
-        return list(valueOrThrow(admin.audited(
-                        operation,
-                        queue.name(),
-                        "schedule=" + Parameters.abbreviate(name),
-                        () -> admin.change(queue.name(), false, change))
-                .join()));
-    }
-
-    private static ScheduleInfo named(List<ScheduleInfo> schedules, String name) {
-        return schedules.stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+    private static String details(String name) {
+        return "schedule=" + Parameters.abbreviate(name);
     }
 
     Schedule parseSchedule(QueueRef queue, String name, ScheduleSpec given) {
@@ -200,10 +183,17 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                 .toList()
                 .getFirst()
                 .key();
+        if (batch.remaining() > MAX_RECORD_BYTES) {
+            throw new ProblemException(
+                    Fault.POLICY_VIOLATION,
+                    "The record of a schedule can have at most " + MAX_RECORD_BYTES + " bytes.");
+        }
+        String overlap = BodyFields.choice(
+                "overlap", Objects.requireNonNullElse(given.overlap(), "allow"), List.of("allow", "skip"));
         RunAsIdentity owner = RunAsIdentity.caller(platform);
         return Schedule.newBuilder()
                 .setName(name)
-                .setChangedMs(platform.clock().wallMs())
+                .setSkipsWhileUnfinished(overlap.equals("skip"))
                 .setCron(given.cron())
                 .setZone(zone)
                 .setSkipsMissed(missed.equals("latest"))
@@ -223,7 +213,8 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
                         given.value(),
                         given.headers(),
                         given.since(),
-                        null)))
+                        null,
+                        given.overlap())))
                 .addAllPrincipals(owner.principals())
                 .setClientAddress(owner.address())
                 .setUser(owner.user())
@@ -242,10 +233,7 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         TopicTarget target =
                 new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld).find(topic);
         if (given.key() == null
-                && platform.metadata()
-                        .configs()
-                        .settings(platform.images().current(), target.topic().configs())
-                        .compact()) {
+                && admin.queues().catalog().settings(target.topic()).compact()) {
             throw BodyFields.invalid("/key", "A compacted topic needs a key.");
         }
         return SingleRecord.batch(platform.data(), target, JSON.toJson(record));
@@ -283,103 +271,5 @@ record ScheduleChanges(Platform platform, QueueAdmin admin) {
         if (nextMs == Long.MAX_VALUE) {
             throw BodyFields.invalid("/cron", "The cron expression is never due.");
         }
-    }
-
-    /** Adds or replaces a schedule. */
-    private void add(
-            Definition.Builder queue, Schedule wanted, ScheduleSpec given, Map<Long, ScheduleStatus> statuses) {
-        long nowMs = platform.clock().wallMs();
-        Schedule old = remove(queue, wanted.getName()).orElse(null);
-        Schedule.Builder next = wanted.toBuilder().setId(queue.getRevision() * Ids.MAX_SCHEDULES);
-        if (old != null) {
-            if (!old.getTopic().equals(wanted.getTopic())) {
-                throw BodyFields.invalid("/topic", "A schedule keeps its topic. For another one, delete it first.");
-            }
-            // with its id, it keeps the last time that has fired
-            next.setId(old.getId())
-                    .setRewoundMs(old.getRewoundMs())
-                    .setRepeatsUntilMs(old.getRepeatsUntilMs())
-                    .addAllPauses(old.getPausesList());
-        }
-        Optional<Schedule> begun = Optional.ofNullable(old).filter(one -> one.getSinceMs() <= nowMs);
-        if (begun.isPresent()) {
-            if (given.since() != null && wanted.getSinceMs() > nowMs) {
-                throw BodyFields.invalid(
-                        "/since",
-                        "The schedule has begun, so it cannot start later. To stop it for a while, set 'paused'.");
-            }
-            Schedule times = ScheduleTimes.withExpression(begun.get(), wanted.getCron(), wanted.getZone(), nowMs);
-            next.setSinceMs(times.getSinceMs())
-                    .setHasForgotten(times.getHasForgotten())
-                    .addAllEarlier(times.getEarlierList());
-        } else if (given.since() != null) {
-            rejectRepeatedTimes(queue, wanted);
-        }
-        Boolean paused = given.paused();
-        long changeMs = old == null ? Math.min(nowMs, wanted.getSinceMs()) : nowMs;
-        Schedule changed = paused == null ? next.build() : ScheduleTimes.withPaused(next.build(), paused, changeMs);
-        begun.ifPresent(before -> requireNothingOwed(before, changed, statuses));
-        requireRoom(queue.addSchedules(changed));
-    }
-
-    static void requireRoom(Definition.Builder queue) {
-        if (queue.getSchedulesCount() > MAX_SCHEDULES
-                || queue.getSchedulesList().stream()
-                                .mapToLong(Schedule::getSerializedSize)
-                                .sum()
-                        > MAX_BYTES) {
-            throw new ProblemException(
-                    Fault.POLICY_VIOLATION,
-                    "A queue can have at most " + MAX_SCHEDULES + " schedules with " + MAX_BYTES
-                            + " bytes, in which each record counts twice.");
-        }
-    }
-
-    /** The coordinator forgets the last time of a deleted schedule, so its successor must not begin before the deletion. */
-    private static void rejectRepeatedTimes(Definition.Builder queue, Schedule wanted) {
-        long firstMs = new CronTimes(wanted.getCron(), ZoneId.of(wanted.getZone())).applyAsLong(wanted.getSinceMs());
-        for (DeletedSchedule deleted : queue.getDeletedSchedulesList()) {
-            if (deleted.getNameHash() == RestoredSchedules.nameHash(wanted.getName())
-                    && firstMs <= deleted.getTimeMs()) {
-                throw BodyFields.invalid(
-                        "/since",
-                        "A schedule with this name was deleted at " + TimeText.of(deleted.getTimeMs())
-                                + ", and its times would run again. Set 'since' to that time or leave it out. To repeat them, choose another name.");
-            }
-        }
-    }
-
-    private void rememberDeletion(Definition.Builder queue, String name) {
-        List<DeletedSchedule> others = queue.getDeletedSchedulesList().stream()
-                .filter(one -> one.getNameHash() != RestoredSchedules.nameHash(name))
-                .toList();
-        queue.clearDeletedSchedules()
-                .addAllDeletedSchedules(others.subList(Math.max(0, others.size() + 1 - MAX_SCHEDULES), others.size()))
-                .addDeletedSchedules(DeletedSchedule.newBuilder()
-                        .setNameHash(RestoredSchedules.nameHash(name))
-                        .setTimeMs(platform.clock().wallMs()));
-    }
-
-    private static Optional<Schedule> remove(Definition.Builder queue, String name) {
-        Optional<Schedule> old = queue.getSchedulesList().stream()
-                .filter(one -> one.getName().equals(name))
-                .findFirst();
-        old.ifPresent(found -> queue.removeSchedules(queue.getSchedulesList().indexOf(found)));
-        return old;
-    }
-
-    private static Schedule removeExisting(Definition.Builder queue, String name) {
-        return remove(queue, name)
-                .orElseThrow(() -> new ProblemException(
-                        Fault.NOT_FOUND, "The queue has no schedule '" + Parameters.abbreviate(name) + "'."));
-    }
-
-    /** Returns when the coordinator knows it, so no later time fires. */
-    void delete(QueueRef queue, String name) {
-        var _ = change(
-                "deleteSchedule",
-                queue,
-                name,
-                next -> rememberDeletion(next, removeExisting(next, name).getName()));
     }
 }

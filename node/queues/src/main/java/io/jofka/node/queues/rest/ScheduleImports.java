@@ -3,39 +3,37 @@ package io.jofka.node.queues.rest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.SavedSchedules;
-import io.jofka.api.model.ScheduleProgress;
-import io.jofka.api.model.ScheduleSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
-import io.jofka.node.queues.coordinator.RestoredSchedules;
-import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.coordinator.QueueSchedules;
+import io.jofka.node.queues.machine.EarlierSchedules;
 import io.jofka.node.queues.machine.ScheduleTimes;
+import io.jofka.node.queues.proto.Backlog;
 import io.jofka.node.queues.proto.Definition;
-import io.jofka.node.queues.proto.EarlierExpression;
-import io.jofka.node.queues.proto.Pause;
 import io.jofka.node.queues.proto.Schedule;
-import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the schedules of a cut. They come from a client, so they are checked like new ones and run with the rights of the caller.
- * Thread-safe; throws problems.
+ * Restores schedules that come from a client. They are checked like new ones, and run with the rights of the caller. Thread-safe; throws
+ * problems.
  */
 public final class ScheduleImports {
     private static final Instant FIRST_TIME = Instant.parse("1999-01-01T00:00:00Z");
     private static final Instant LAST_TIME = Instant.parse("3001-01-01T00:00:00Z");
+    private static final int MAX_SCHEDULES = 100_000;
 
     private final ScheduleChanges changes;
 
@@ -43,40 +41,37 @@ public final class ScheduleImports {
         this.changes = new ScheduleChanges(admin.platform(), admin);
     }
 
-    /** Restores all that {@code progress} names, or none. It can be repeated. */
-    public void restore(String queueName, SavedSchedules saved) {
+    /** For a schedule of a folder. */
+    public void restore(String queueName, Schedule saved) {
+        QueueRef queue = changes.admin().queues().catalog().get(queueName);
+        apply(queue, checked(queue, saved));
+    }
+
+    /** For a cut: restores all that {@code progress} names, or none. It can be repeated. */
+    void restoreCut(String queueName, SavedSchedules saved) {
         QueueRef queue = changes.admin().queues().catalog().get(queueName);
         Definition definitions = parse(saved.definitions());
+        Map<String, Schedule> byName = new HashMap<>();
+        definitions.getSchedulesList().forEach(one -> byName.put(one.getName(), one));
         CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, saved.topic());
-        Map<String, Long> untilMs = new HashMap<>();
-        for (ScheduleProgress progress : BodyFields.list("progress", saved.progress(), Ids.MAX_SCHEDULES)) {
-            requireTime(progress.untilMs());
-            untilMs.put(progress.name(), progress.untilMs());
+        BodyFields.list("progress", saved.progress(), MAX_SCHEDULES).stream()
+                .map(progress -> EarlierSchedules.ofBackup(
+                                byName.getOrDefault(progress.name(), Schedule.getDefaultInstance()), progress.untilMs())
+                        .toBuilder()
+                        .setName(progress.name())
+                        .setTopic(saved.topic())
+                        .build())
+                .map(one -> checked(queue, one))
+                .toList()
+                .forEach(one -> apply(queue, one));
+        if (!queue.definition().getDeletedSchedulesList().containsAll(definitions.getDeletedSchedulesList())) {
+            new QueueSchedules(changes.admin(), queue).rememberDeleted(definitions.getDeletedSchedulesList());
         }
-        List<Schedule> newer = untilMs.keySet().stream()
-                .flatMap(name -> newer(queue, saved.topic(), name, definitions).stream())
-                .toList();
-        changes.admin().requireUpgradedNodes();
-        Map<Long, ScheduleStatus> statuses = changes.admin().scheduleStatuses(queue);
-        var _ = changes.change("restoreSchedules", queue, untilMs.size() + " saved", next -> {
-            for (Schedule one : newer) {
-                if (RestoredSchedules.isNewer(next, one)) {
-                    RestoredSchedules.put(next, one);
-                }
-            }
-            ScheduleChanges.requireRoom(next);
-            RestoredSchedules.continueAfter(
-                    next,
-                    one -> Optional.ofNullable(untilMs.get(one.getName()))
-                            .filter(_ -> one.getTopic().equals(saved.topic())),
-                    statuses);
-            definitions.getDeletedSchedulesList().stream()
-                    .filter(deleted -> next.getDeletedSchedulesList().stream()
-                            .noneMatch(known -> known.getNameHash() == deleted.getNameHash()))
-                    .limit(Math.max(0, Ids.MAX_SCHEDULES - next.getDeletedSchedulesCount()))
-                    .toList()
-                    .forEach(next::addDeletedSchedules);
-        });
+    }
+
+    private void apply(QueueRef queue, Schedule checked) {
+        QueueRef current = changes.admin().queues().catalog().get(queue.name());
+        changes.change("restoreSchedules", current, checked.getName(), request -> request.setRestoreSchedule(checked));
     }
 
     private static Definition parse(@Nullable String text) {
@@ -90,57 +85,46 @@ public final class ScheduleImports {
         }
     }
 
-    /** The saved definition, unless the queue has a newer one. */
-    private Optional<Schedule> newer(QueueRef queue, String topic, String name, Definition definitions) {
-        Optional<Schedule> defined = RestoredSchedules.named(definitions, name);
-        Schedule saved = defined.orElse(Schedule.getDefaultInstance()).toBuilder()
-                .setName(name)
-                .setTopic(topic)
-                .build();
-        Optional<String> obstacle = RestoredSchedules.obstacle(queue.definition(), saved);
-        if (obstacle.isPresent()) {
+    /** Has only the times and the progress if the queue has a newer definition. */
+    private Schedule checked(QueueRef queue, Schedule saved) {
+        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, saved.getTopic());
+        Optional<Schedule> live = new QueueSchedules(changes.admin(), queue).find(saved.getName());
+        QueueSchedules.obstacle(queue.definition(), saved, live).ifPresent(why -> {
             throw new ProblemException(
-                    Fault.PRECONDITION_FAILED, "The name " + name + " is blocked, because " + obstacle.get() + ".");
-        }
-        return RestoredSchedules.isNewer(queue.definition(), saved)
-                ? Optional.of(checked(queue, topic, defined.orElseThrow(ScheduleImports::invalid)))
-                : Optional.empty();
-    }
-
-    private Schedule checked(QueueRef queue, String topic, Schedule saved) {
-        if (Math.max(saved.getPausesCount(), saved.getEarlierCount()) > ScheduleTimes.MAX_HISTORY) {
+                    Fault.PRECONDITION_FAILED, "The name " + saved.getName() + " is blocked, because " + why + ".");
+        });
+        ScheduleState state = saved.getState();
+        if (saved.getBacklogCount() > ScheduleTimes.MAX_BACKLOG
+                || state.getPartition() < 0
+                || (live.isEmpty() && saved.getCron().isEmpty())) {
             throw invalid();
         }
-        requireTime(saved.getSinceMs());
-        for (Pause pause : saved.getPausesList()) {
-            requireTime(pause.getUntilMs() == 0 ? pause.getFromMs() : pause.getUntilMs());
+        requireTime(saved.getReachedMs());
+        LongStream.of(saved.getSinceMs(), state.getPendingMs(), state.getResentMs())
+                .filter(ms -> ms != 0)
+                .forEach(ScheduleImports::requireTime);
+        for (Backlog times : saved.getBacklogList()) {
+            LongStream.of(times.getAfterMs(), times.getUntilMs()).forEach(ScheduleImports::requireTime);
+            changes.checkTimes(times.getCron(), times.getZone());
         }
-        for (EarlierExpression earlier : saved.getEarlierList()) {
-            requireTime(earlier.getUntilMs());
-            changes.checkTimes(earlier.getCron(), earlier.getZone());
+        Schedule.Builder checked = Schedule.newBuilder().setName(saved.getName());
+        if (ScheduleTimes.replaces(saved, live)) {
+            checked.mergeFrom(changes.parseSchedule(
+                            queue,
+                            saved.getName(),
+                            ScheduleChanges.with(ScheduleChanges.spec(saved), saved.getTopic(), null)))
+                    .setChangedMs(saved.getChangedMs());
+        } else if (!saved.getCron().isEmpty()) {
+            changes.checkTimes(saved.getCron(), saved.getZone());
+            checked.setCron(saved.getCron()).setZone(saved.getZone());
         }
-        ScheduleSpec spec = ScheduleChanges.spec(saved);
-        return changes
-                .parseSchedule(
-                        queue,
-                        saved.getName(),
-                        new ScheduleSpec(
-                                spec.cron(),
-                                spec.timeZone(),
-                                spec.missed(),
-                                topic,
-                                spec.key(),
-                                spec.value(),
-                                spec.headers(),
-                                spec.since(),
-                                null))
-                .toBuilder()
-                .setSinceMs(saved.getSinceMs())
-                .setHasForgotten(saved.getHasForgotten())
-                .addAllPauses(saved.getPausesList())
-                .addAllEarlier(saved.getEarlierList())
-                .setRepeatsUntilMs(saved.getRepeatsUntilMs())
-                .setChangedMs(saved.getChangedMs())
+        return checked.setSinceMs(saved.getSinceMs())
+                .setPaused(saved.getPaused())
+                .setReachedMs(saved.getReachedMs())
+                .addAllBacklog(saved.getBacklogList())
+                .setTimesChangedMs(saved.getTimesChangedMs())
+                .setTimesChanges(saved.getTimesChanges())
+                .setState(state)
                 .build();
     }
 

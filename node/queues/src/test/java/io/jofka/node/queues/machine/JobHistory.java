@@ -7,15 +7,15 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.node.common.Outcome;
-import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.Fired;
 import io.jofka.node.queues.proto.Hold;
+import io.jofka.node.queues.proto.JobCommand;
+import io.jofka.node.queues.proto.JobOutcome;
+import io.jofka.node.queues.proto.JobSelection;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.PartitionScan;
-import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
-import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
 import io.jofka.node.queues.proto.Schedule;
@@ -25,6 +25,7 @@ import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.ShardAction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -71,6 +72,7 @@ final class JobHistory extends QueueHistory {
                 limits.concurrency() + (bug == Bug.CONCURRENCY_IS_ONE_HIGHER ? 1 : 0), limits.rate(), 1_000);
         topic.schedules = List.of(Schedule.newBuilder()
                 .setId(1)
+                .setName("tick")
                 .setTopic("jobs")
                 .setCron(Long.toString(PERIOD_MS))
                 .setSinceMs(wallMs)
@@ -104,26 +106,34 @@ final class JobHistory extends QueueHistory {
                         .setMaxSpans(20)
                         .build(),
                 random);
-        Resend.Builder resend = Resend.newBuilder()
-                .setTimeMs(wallMs)
+        JobSelection.Builder resend = JobSelection.newBuilder()
                 .setSinceMs((wallMs / 60_000 - random.nextInt(3)) * 60_000)
                 .setBeforeMs((wallMs / 60_000 + random.nextInt(2)) * 60_000)
-                .addCauses(Ending.Cause.DONE)
-                .addAllCauses(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(Ending.Cause.CANCELLED) : List.of());
+                .addOutcomes(JobOutcome.Kind.DONE)
+                .addAllOutcomes(bug == Bug.REPLAY_TAKES_CANCELLED ? List.of(JobOutcome.Kind.CANCELLED) : List.of());
         found.getSpansList().forEach(span -> resend.addRanges(Ids.range(found.getPartition(), span, wallMs)));
-        var _ = ask(Request.newBuilder().setResend(resend));
+        var _ = ask(Request.newBuilder()
+                .setCommand(JobCommand.newBuilder()
+                        .setVerb(JobCommand.Verb.REQUEUE)
+                        .setJobs(resend)
+                        .setTimeMs(wallMs)));
     }
 
     private void select(int partition) {
         if (topic.end(partition) > 0) {
             boolean cancels = random.nextBoolean();
-            var _ = ask(Request.newBuilder()
-                    .setRedrive(Redrive.newBuilder()
-                            .setDiscards(cancels)
-                            .setDryRun(cancels && bug == Bug.CANCEL_IS_A_DRY_RUN)
-                            .addRecords(Offset.newBuilder()
-                                    .setPartition(SimulatedTopic.partition(partition))
-                                    .setOffset(random.nextInt(topic.end(partition))))));
+            JobCommand.Builder command =
+                    JobCommand.newBuilder().setVerb(cancels ? JobCommand.Verb.CANCEL : JobCommand.Verb.RUN_NOW);
+            command.getJobsBuilder()
+                    .addAllStates(EnumSet.range(State.READY, State.DEAD))
+                    .addNamedBuilder()
+                    .setPartition(SimulatedTopic.partition(partition))
+                    .setFirst(random.nextInt(topic.end(partition)))
+                    .setCount(1);
+            var _ = ask(
+                    cancels && bug == Bug.CANCEL_IS_A_DRY_RUN
+                            ? Request.newBuilder().setPreview(command)
+                            : Request.newBuilder().setCommand(command));
         }
     }
 
@@ -153,14 +163,15 @@ final class JobHistory extends QueueHistory {
             case QueueAction.Confirm confirm
             when bug != Bug.TOKENS_RETURN_BEFORE_THE_COMMIT ->
                 ask(Request.newBuilder().setConfirmed(confirm.records()));
-            case QueueAction.Fire fire -> fire(fire.state(), fails);
+            case QueueAction.Fire fire -> fire(fire.schedule().getState(), fails);
             default -> super.carryOut(action, fails);
         }
     }
 
     private void fire(ScheduleState state, boolean fails) {
         Fired.Builder result = Fired.newBuilder()
-                .setSchedule(1)
+                .setSchedule("tick")
+                .setAttempt(state)
                 .setProblem(fails && bug != Bug.FAILURE_COUNTS_AS_FIRED ? "no answer" : "");
         if (!state.hasProducerId()) {
             result.setProducerId(producerIds++);
@@ -185,15 +196,16 @@ final class JobHistory extends QueueHistory {
         super.check(step);
         // only a reset, a replay and a truncation bring records back
         if (step.request().hasSeek()
-                || step.request().hasResend()
+                || step.command().getJobs().getOutcomesCount() > 0
                 || step.request().getScanned().getPartitionsList().stream().anyMatch(PartitionScan::getDiverged)) {
             hold = Hold.getDefaultInstance();
         }
         for (ShardAction action : step.effects().actions()) {
             if (action instanceof QueueAction.Report report) {
                 hold = report.hold();
-            } else if (action instanceof QueueAction.Fire fire && fire.state().hasProducerId()) {
-                inFlight.add(fire.state());
+            } else if (action instanceof QueueAction.Fire fire
+                    && fire.schedule().getState().hasProducerId()) {
+                inFlight.add(fire.schedule().getState());
             }
         }
         assertThat(
@@ -202,6 +214,7 @@ final class JobHistory extends QueueHistory {
                 is(true));
         for (Effects.Reply<Request> reply : step.effects().replies()) {
             if (limits.rate() > 0
+                    && reply.ticket().hasExchange()
                     && reply.outcome() instanceof Outcome.Ok<?> ok
                     && ok.value() instanceof Reply locks
                     && locks.getRangesCount() > 0

@@ -9,10 +9,11 @@ import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Describe;
 import io.jofka.node.queues.proto.Description;
 import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.JobCommand;
+import io.jofka.node.queues.proto.JobSelection;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Range;
-import io.jofka.node.queues.proto.Redrive;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Scan;
@@ -56,6 +57,7 @@ class QueueHistory implements QueueLimits {
         random = new SplittableRandom(seed);
         maxOpen = random.nextInt(4) == 0 ? 8 : 1_000;
         topic = new SimulatedTopic(settings(random.nextBoolean(), random.nextInt(1, 5), false));
+        topic.isUpgraded = random.nextInt(3) > 0;
         ledger = new QueueLedger(topic);
     }
 
@@ -114,14 +116,14 @@ class QueueHistory implements QueueLimits {
         pass(60_000);
         settle();
         loseRecords();
-        Seek.Builder seek = Seek.newBuilder().setIncludesCancelled(true);
+        Seek.Builder seek = Seek.newBuilder();
         IntStream.range(0, SimulatedTopic.PARTITIONS).forEach(partition -> seek.addOffsets(topic.seekTo(partition, 0)));
         var _ = ask(Request.newBuilder().setSeek(seek));
         commit(Integer.MAX_VALUE, true);
         Map<StoredKey, StoredValue> replayed = new LinkedHashMap<>();
         log.forEach(record -> replayed.compute(record.key(), (_, _) -> record.value()));
         // how finished records have ended is only for look-ups
-        replayed.keySet().removeIf(CompletionHistory::owns);
+        replayed.keySet().removeIf(key -> !QueueLedger.isAboutOpenJobs(key));
         assertThat(replayed, is(ledger.stored));
     }
 
@@ -212,7 +214,6 @@ class QueueHistory implements QueueLimits {
             exchange.setLockId(random.nextLong() | 1)
                     .setMaxRecords(random.nextInt(1, 6))
                     .setWaitMs(random.nextInt(2) * 2_000)
-                    .setPrefersNew(random.nextInt(8) == 0)
                     .setWholeBatches(exchange.getHolder() != 0 && random.nextBoolean());
         } else {
             exchange.setCloses(exchange.getHolder() != 0
@@ -294,7 +295,7 @@ class QueueHistory implements QueueLimits {
     void disturb() {
         int partition = random.nextInt(SimulatedTopic.PARTITIONS);
         long offset = random.nextLong(topic.start(partition), topic.end(partition) + 1L);
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(17)) {
             case 0, 1 -> failOver();
             case 2, 3, 4 ->
                 sent.stream()
@@ -309,16 +310,29 @@ class QueueHistory implements QueueLimits {
             case 8 ->
                 LongStream.range(offset, topic.end(partition)).limit(1).forEach(one -> topic.compact(partition, one));
             case 9 -> topic.unstable = random.nextInt(3);
-            case 10 ->
-                ask(Request.newBuilder()
-                        .setSeek(Seek.newBuilder()
-                                .setIncludesCancelled(true)
-                                .addOffsets(topic.seekTo(partition, offset))));
+            case 10 -> ask(Request.newBuilder().setSeek(Seek.newBuilder().addOffsets(topic.seekTo(partition, offset))));
             case 11 -> truncate(partition, offset);
-            default ->
-                ask(Request.newBuilder()
-                        .setRedrive(Redrive.newBuilder().setAll(true).setDiscards(random.nextInt(4) == 0)));
+            case 12 -> {
+                topic.isUpgraded |= random.nextInt(3) == 0;
+                configure(topic.settings);
+            }
+            case 13, 14 -> lookUp(partition, offset);
+            default -> commandAllDead(random.nextInt(4) == 0 ? JobCommand.Verb.PURGE : JobCommand.Verb.REQUEUE);
         }
+    }
+
+    private void lookUp(int partition, long offset) {
+        var _ = ask(Request.newBuilder().setLookUp(Ids.offset(Ids.of(SimulatedTopic.partition(partition)), offset)));
+    }
+
+    private void commandAllDead(JobCommand.Verb verb) {
+        JobSelection.Builder dead = JobSelection.newBuilder().addStates(State.DEAD);
+        IntStream.range(0, SimulatedTopic.PARTITIONS)
+                .forEach(partition -> dead.addRangesBuilder()
+                        .setPartition(SimulatedTopic.partition(partition))
+                        .setCount(Integer.MAX_VALUE));
+        var _ = ask(Request.newBuilder()
+                .setCommand(JobCommand.newBuilder().setVerb(verb).setJobs(dead)));
     }
 
     void configure(QueueSettings settings) {
@@ -333,8 +347,10 @@ class QueueHistory implements QueueLimits {
         settle();
         topic.truncate(partition, end);
         topic.append(partition, 0, 0, false);
-        pass(QueueMachine.TICK_MS);
-        settle();
+        ledger.whileReplaced(partition, end, () -> {
+            pass(QueueMachine.TICK_MS);
+            settle();
+        });
         configure(before);
     }
 
@@ -380,7 +396,7 @@ class QueueHistory implements QueueLimits {
         configure(settings(topic.settings.orderedByKey(), topic.settings.maxDeliveries(), false));
         for (int round = 0; round < 1_000 && !isFinished(); round++) {
             held.clear();
-            var _ = ask(Request.newBuilder().setRedrive(Redrive.newBuilder().setAll(true)));
+            commandAllDead(JobCommand.Verb.REQUEUE);
             var _ = ask(Request.newBuilder().setExchange(receive(0)));
             settle();
             Exchange.Builder acks = Exchange.newBuilder();
@@ -393,6 +409,11 @@ class QueueHistory implements QueueLimits {
             pass(held.isEmpty() ? 3_000 : 0);
         }
         assertThat("9: not finished: " + describe(), isFinished(), is(true));
+        for (int partition = 0; partition < SimulatedTopic.PARTITIONS; partition++) {
+            for (long offset = topic.start(partition); offset < topic.end(partition); offset += 1 + random.nextInt(5)) {
+                lookUp(partition, offset);
+            }
+        }
         pass(3_000);
         settle();
         held.clear();

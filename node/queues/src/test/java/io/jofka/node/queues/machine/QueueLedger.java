@@ -11,12 +11,14 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
 import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.JobCommand;
+import io.jofka.node.queues.proto.JobOutcome;
+import io.jofka.node.queues.proto.JobSelection;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
-import io.jofka.node.queues.proto.Resend;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
@@ -39,7 +41,16 @@ final class QueueLedger {
      *
      * @param request empty for time, metadata and a start
      */
-    record Step(Request request, long wallMs, QueueSettings settings, Effects<Request, QueueRecord> effects) {}
+    record Step(Request request, long wallMs, QueueSettings settings, Effects<Request, QueueRecord> effects) {
+        /** The command of the request if that was accepted, or else one that selects nothing. A preview stands for a planted bug. */
+        JobCommand command() {
+            boolean isAccepted = effects.replies().stream()
+                    .anyMatch(reply -> isOwnRequest(this, reply.ticket()) && reply.outcome() instanceof Outcome.Ok<?>);
+            return !isAccepted
+                    ? JobCommand.getDefaultInstance()
+                    : request.hasPreview() ? request.getPreview() : request.getCommand();
+        }
+    }
 
     private record Address(int partition, long offset) {}
 
@@ -58,9 +69,18 @@ final class QueueLedger {
     /** When the records were last accepted that have not been removed since. */
     private final Map<Address, Long> acceptedMs = new HashMap<>();
 
+    private final Set<Address> cancelled = new HashSet<>();
+
+    /** Records that it has passed by a scan from before their truncation. It must return to them when it notices that. */
+    private final Set<Address> passedUnseen = new HashSet<>();
+
     private final Set<Long> usedLocks = new HashSet<>();
     private Map<Address, OpenRun> open = new HashMap<>();
     private long[] positions = new long[SimulatedTopic.PARTITIONS];
+
+    /** The offset that has a new record, while the coordinator has not noticed the truncation. */
+    private @Nullable Address replaced;
+
     private long latestMs;
     private int peakRuns;
 
@@ -80,12 +100,22 @@ final class QueueLedger {
         return open.containsKey(address) || (offset >= positions[partition] && !isGone(address));
     }
 
-    /** Whether the step cancels or redrives this very record. */
+    /** Whether the step cancels this very record, or runs it now. */
     static boolean selects(Step step, int partition, long offset) {
-        return step.request.getRedrive().getRecordsList().stream()
-                        .anyMatch(one -> one.getPartition().getPartition() == partition && one.getOffset() == offset)
-                && step.effects.replies().stream()
-                        .anyMatch(reply -> reply.ticket().hasRedrive() && reply.outcome() instanceof Outcome.Ok<?>);
+        return step.command().getJobs().getNamedList().stream()
+                .anyMatch(one -> one.getPartition().getPartition() == partition && one.getFirst() == offset);
+    }
+
+    static boolean isAboutOpenJobs(StoredKey key) {
+        return key.hasSlot() || key.hasMember() || (key.hasPosition() && !EarlierOutcomes.owns(key));
+    }
+
+    /** Lets the coordinator notice that the log has another record at this offset. */
+    void whileReplaced(int partition, long offset, Runnable notice) {
+        replaced = new Address(partition, offset);
+        notice.run();
+        replaced = null;
+        assertThat("2: skipped after a truncation", passedUnseen, is(Set.of()));
     }
 
     long position(int partition) {
@@ -95,8 +125,7 @@ final class QueueLedger {
     void commit(Step step) {
         latestMs = Math.max(latestMs, step.wallMs);
         step.effects.records().stream()
-                .filter(record ->
-                        !CompletionHistory.owns(record.key()) && !record.key().hasSchedule())
+                .filter(record -> isAboutOpenJobs(record.key()))
                 .forEach(record -> stored.compute(record.key(), (_, _) -> record.value()));
         Map<Address, OpenRun> before = open;
         long[] positionsBefore = positions;
@@ -110,11 +139,14 @@ final class QueueLedger {
                     assertThat(
                             "14: resent " + address,
                             open.containsKey(address),
-                            is(isAcceptedIn(step.request.getResend(), address)));
+                            is(isAcceptedIn(step.command().getJobs(), address)));
                     accepted.removeIf(one -> one.equals(address) && open.containsKey(one));
                 } else if (isReset(step, address)) {
                     accepted.remove(address);
                     locks.remove(address);
+                    passedUnseen.remove(address);
+                } else if (wasNew && !open.containsKey(address) && address.equals(replaced)) {
+                    passedUnseen.add(address);
                 } else {
                     checkChange(step, address, before.get(address), wasNew);
                 }
@@ -124,14 +156,41 @@ final class QueueLedger {
         for (Effects.Reply<Request> reply : step.effects.replies()) {
             if (reply.outcome() instanceof Outcome.Ok<?> ok && reply.ticket().hasExchange()) {
                 checkReply(step, reply.ticket(), (Reply) ok.value(), before);
+            } else if (reply.outcome() instanceof Outcome.Ok<?> ok
+                    && reply.ticket().hasLookUp()) {
+                checkOutcome(reply.ticket().getLookUp(), ((Reply) ok.value()).getOutcome());
             }
         }
+    }
+
+    private void checkOutcome(Offset record, JobOutcome outcome) {
+        Address address = new Address(record.getPartition().getPartition(), record.getOffset());
+        if (isGone(address) || open.containsKey(address) || address.offset >= positions[address.partition]) {
+            return;
+        }
+        Long doneMs = acceptedMs.get(address);
+        assertThat(
+                "15: " + address + " is " + outcome,
+                List.of(
+                        outcome.getKind() == JobOutcome.Kind.DONE ? outcome.getMinute() : -1,
+                        outcome.getKind() == JobOutcome.Kind.CANCELLED),
+                is(List.of(doneMs == null ? -1 : doneMs / 60_000, cancelled.contains(address))));
     }
 
     private void noteEnding(Step step, Address address, @Nullable OpenRun before, boolean wasNew) {
         boolean ends = !open.containsKey(address)
                 && before != null
-                && !(isReset(step, address) && before.getRange().getResentMs() != 0);
+                && !(isReset(step, address)
+                        && before.getRange().getRepeat()
+                        && before.getRange().getState().getNumber() < State.DYING_VALUE);
+        if ((ends || wasNew)
+                && !open.containsKey(address)
+                && selects(step, address.partition, address.offset)
+                && step.command().getVerb() == JobCommand.Verb.CANCEL) {
+            cancelled.add(address);
+        } else if (ends || wasNew) {
+            cancelled.remove(address);
+        }
         if (ends && before != null && acks(step, address, before, Ack.Action.ACCEPT) && !isRejectedAtClose(step)) {
             acceptedMs.put(address, step.wallMs);
         } else if (ends || wasNew || isRedrivenAfterFailure(before, open.get(address))) {
@@ -163,18 +222,17 @@ final class QueueLedger {
         return ticket == step.request;
     }
 
-    private boolean isAcceptedIn(Resend period, Address address) {
+    private boolean isAcceptedIn(JobSelection period, Address address) {
         long ms = acceptedMs.getOrDefault(address, -1L);
         return ms >= period.getSinceMs() / 60_000 * 60_000 && ms < Math.ceilDiv(period.getBeforeMs(), 60_000) * 60_000;
     }
 
     private static boolean isResent(Step step, Address address) {
-        return step.request.getResend().getRangesList().stream()
+        return step.command().getJobs().getOutcomesCount() > 0
+                && step.command().getJobs().getRangesList().stream()
                         .anyMatch(range -> range.getPartition().getPartition() == address.partition
                                 && range.getFirst() <= address.offset
-                                && address.offset < range.getFirst() + range.getCount())
-                && step.effects.replies().stream()
-                        .anyMatch(reply -> reply.ticket().hasResend() && reply.outcome() instanceof Outcome.Ok<?>);
+                                && address.offset < range.getFirst() + range.getCount());
     }
 
     private void readStored(Step step) {
@@ -246,9 +304,7 @@ final class QueueLedger {
                     before != null && before.getRange().getState() == State.LOCKED,
                     is(false));
             assertThat(
-                    "11: cancelled " + address,
-                    after == null,
-                    is(step.request.getRedrive().getDiscards()));
+                    "11: cancelled " + address, after == null, is(step.command().getVerb() == JobCommand.Verb.CANCEL));
             hurried.add(topic.at(address.partition, address.offset).id());
             return;
         }
@@ -258,7 +314,7 @@ final class QueueLedger {
             return;
         }
         State was = before.getRange().getState();
-        boolean redrives = step.request.getRedrive().getAll() && was == State.DEAD;
+        boolean redrives = step.command().getJobs().getStatesList().equals(List.of(State.DEAD)) && was == State.DEAD;
         boolean copied = step.settings.deadLetterTopic().isEmpty()
                 || step.request
                         .getCopied()
@@ -283,7 +339,7 @@ final class QueueLedger {
                     "2: lost " + address,
                     dropped
                             || acks(step, address, before, Ack.Action.ACCEPT)
-                            || (redrives && step.request.getRedrive().getDiscards())
+                            || (redrives && step.command().getVerb() == JobCommand.Verb.PURGE)
                             || address.offset < topic.start(address.partition),
                     is(true));
         } else if (!redrives) {

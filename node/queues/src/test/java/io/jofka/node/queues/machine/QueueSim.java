@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueueSim {
     @Test
     void theInvariantsHold() {
-        Seeds.of(150, 710, 1913, 10_898, 18_404).forEach(seed -> new QueueHistory(seed).run());
+        Seeds.of(150, 710, 1913, 2332, 10_898, 18_404).forEach(seed -> new QueueHistory(seed).run());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.jofka.node.queues.machine;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.PartitionScan;
+import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
 import io.jofka.node.queues.proto.Schedule;
@@ -40,10 +41,15 @@ final class SimulatedTopic {
     /** Records at the end of each log whose transaction is open. */
     int unstable;
 
+    /** Until then, the queue stores its records in format 2. */
+    boolean isUpgraded = true;
+
     QueueSettings settings;
     QueueSettings.Limits limits = new QueueSettings.Limits(0, 0, 1_000);
     /** Their expression is a period in milliseconds. */
     List<Schedule> schedules = List.of();
+
+    PushTarget push = PushTarget.getDefaultInstance();
 
     SimulatedTopic(QueueSettings settings) {
         this.settings = settings;
@@ -55,15 +61,14 @@ final class SimulatedTopic {
 
     QueueTopics view() {
         Topics.Topic topic = new Topics.Topic(ID, "jobs", PARTITIONS, false);
-        Definition definition = Definition.newBuilder()
+        Definition.Builder definition = Definition.newBuilder()
                 .setId(QUEUE)
                 .setRevision(1)
                 .addAllSchedules(schedules)
-                .addSources(Source.newBuilder().setTopic("jobs").setSince(1))
-                .build();
+                .addSources(Source.newBuilder().setTopic("jobs").setSince(1));
         QueueTopics.Defined defined = new QueueTopics.Defined(
                 "work",
-                definition,
+                (push.getUrl().isEmpty() ? definition : definition.setPush(push)).build(),
                 new QueueSettings(
                         settings.readCommitted(),
                         settings.lockMs(),
@@ -81,14 +86,19 @@ final class SimulatedTopic {
                         limits));
         return new QueueTopics() {
             @Override
-            public LongUnaryOperator dueTimes(Schedule schedule) {
-                long period = Long.parseLong(schedule.getCron());
+            public LongUnaryOperator dueTimes(String cron, String zone) {
+                long period = Long.parseLong(cron);
                 return after -> (after / period + 1) * period;
             }
 
             @Override
             public long timeRetentionMs(UUID topicId) {
                 return 0;
+            }
+
+            @Override
+            public boolean isUpgraded() {
+                return isUpgraded;
             }
 
             @Override

@@ -67,14 +67,14 @@ class WebhookClientTest implements WebhookClient.Dialer {
     void aConnectionIsKeptOnlyIfTheEndOfTheResponseIsKnown() throws IOException {
         assertThat(
                 read("HTTP/1.1 100 Continue||HTTP/1.1 200 OK|Content-Length: 2||ok"),
-                is(new WebhookResponse(200, 0, true)));
+                is(new WebhookResponse(200, 0, true, "")));
         assertThat(
                 read("HTTP/1.1 429|Transfer-Encoding: chunked|Retry-After: 3||2|ok|0||"),
-                is(new WebhookResponse(429, 3_000, true)));
+                is(new WebhookResponse(429, 3_000, true, "ok")));
         assertThat(
                 read("HTTP/1.1 503 No|Retry-After: Thu, 01 Jan 1970 00:01:00 GMT||"),
-                is(new WebhookResponse(503, 60_000, false)));
-        assertThat(read("HTTP/1.1 200 OK|Content-Length: 99999999999||"), is(new WebhookResponse(200, 0, false)));
+                is(new WebhookResponse(503, 60_000, false, "")));
+        assertThat(read("HTTP/1.1 200 OK|Content-Length: 99999999999||"), is(new WebhookResponse(200, 0, false, "")));
         assertThat(
                 assertThrows(IOException.class, () -> read("SSH-2.0-private|")).getMessage(),
                 not(containsString("private")));
@@ -82,8 +82,8 @@ class WebhookClientTest implements WebhookClient.Dialer {
 
     @Test
     void strayBytesAndOlderDatesAreUnderstood() throws IOException {
-        assertThat(read("HTTP/1.1 204 No|Content-Length: 4||null"), is(new WebhookResponse(204, 0, false)));
-        assertThat(read("|nullHTTP/1.1 204 No||"), is(new WebhookResponse(204, 0, true)));
+        assertThat(read("HTTP/1.1 204 No|Content-Length: 4||null"), is(new WebhookResponse(204, 0, false, "")));
+        assertThat(read("|nullHTTP/1.1 204 No||"), is(new WebhookResponse(204, 0, true, "")));
         for (String date : List.of("Friday, 01-Jan-27 00:01:00 GMT", "Fri Jan  1 00:01:00 2027")) {
             assertThat(read("HTTP/1.1 503 No|Retry-After: " + date + "||").retryAfterMs(), is(86_400_000L));
         }

@@ -53,11 +53,6 @@ public record RegistryReads(MetadataImages images, Clock clock) {
     }
 
     private boolean catchUp() {
-        try {
-            return !hasLostController() && images.catchUp(CATCH_UP_TIMEOUT_MS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return !hasLostController() && images.catchUp(CATCH_UP_TIMEOUT_MS);
     }
 }

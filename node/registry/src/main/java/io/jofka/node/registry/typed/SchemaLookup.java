@@ -96,14 +96,10 @@ final class SchemaLookup {
         if (clock.nanos() - nextCatchUpNanos < 0 || images.contact() == MetadataImages.ControllerContact.LOST) {
             return false;
         }
-        try {
-            if (images.catchUp(CATCH_UP_MS)) {
-                return true;
-            }
-            nextCatchUpNanos = clock.nanos() + PAUSE_NANOS;
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+        if (images.catchUp(CATCH_UP_MS)) {
+            return true;
         }
+        nextCatchUpNanos = clock.nanos() + PAUSE_NANOS;
         return false;
     }
 

@@ -137,12 +137,8 @@ public record BackupContext(
 
     /** Returns a metadata image with everything that was committed before the call. */
     public MetadataImage latestImage() {
-        try {
-            if (platform.images().catchUp(TIMEOUT_MS)) {
-                return (MetadataImage) currentImage();
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+        if (platform.images().catchUp(TIMEOUT_MS)) {
+            return (MetadataImage) currentImage();
         }
         throw new ProblemException(Fault.NOT_CONTROLLER, "No controller answers.");
     }

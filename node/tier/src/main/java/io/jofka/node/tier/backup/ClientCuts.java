@@ -1,5 +1,6 @@
 package io.jofka.node.tier.backup;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.jofka.api.model.BackupCut;
@@ -18,6 +19,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
@@ -157,17 +159,18 @@ public record ClientCuts(Cuts cuts) {
                 || saved.getSchedulesCount() + queue.definition().getDeletedSchedulesCount() == 0) {
             return null;
         }
+        Definition definitions = Definition.newBuilder()
+                .addAllSchedules(
+                        Lists.transform(QueueBackups.schedules(saved.getSchedulesList()), QueueBackups::withoutOwner))
+                .addAllDeletedSchedules(queue.definition().getDeletedSchedulesList())
+                .build();
         return new SavedSchedules(
                 saved.getTopic(),
-                queue.definition().getSchedulesList().stream()
-                        .filter(one -> saved.containsSchedules(one.getName()))
-                        .map(one -> new ScheduleProgress(
-                                one.getName(), saved.getSchedulesOrThrow(one.getName()), one.getSinceMs()))
+                definitions.getSchedulesList().stream()
+                        .map(one -> new ScheduleProgress(one.getName(), one.getReachedMs(), one.getSinceMs()))
                         .toList(),
                 CallerAccess.current().isVisible(AclOperation.READ, ResourceType.GROUP, queue.name())
-                        ? Base64.getEncoder()
-                                .encodeToString(QueueBackups.schedules(queue, saved.getTopic())
-                                        .toByteArray())
+                        ? Base64.getEncoder().encodeToString(definitions.toByteArray())
                         : null);
     }
 }

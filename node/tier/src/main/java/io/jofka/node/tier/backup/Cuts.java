@@ -16,6 +16,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.coordinator.QueueStates;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.rest.ProblemException;
@@ -120,11 +121,11 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
         Map<String, List<SavedProgress>> groups = new TreeMap<>();
         List<Part> settledKeys = ends(before, keys);
         List<Part> parts;
-        try (HeldSchedules schedules = new HeldSchedules(
-                cluster.queues(), topics.values().stream().map(TopicImage::name).collect(Collectors.toSet()))) {
-            schedules.hold(QueueBackups.in(before).stream()
-                    .filter(queue -> !omitted.queues.containsKey(queue.name()))
-                    .toList());
+        Set<String> saved = queues.stream().map(SavedProgress::getName).collect(Collectors.toSet());
+        try (HeldSchedules schedules = new HeldSchedules(cluster.queues())) {
+            QueueBackups.in(before).stream()
+                    .filter(queue -> saved.contains(queue.name()) && QueueSchedules.mayExist(queue.definition()))
+                    .forEach(queue -> omitted.read(omitted.queues, queue.name(), () -> schedules.hold(queue)));
             parts = readEndsAndOffsets(
                     before, topics, groups, holdMs.getAndUpdate(ms -> Math.min(MAX_HOLD_MS, 2 * ms)), omitted);
             schedules.release();

@@ -149,13 +149,20 @@ public final class FolderBackup {
                 whole, image, store.write(run.timeMs(), whole).time(), (_, _) -> true);
     }
 
-    /** The reasons of open records are only for those who may read their queue. */
+    /** The schedules and the reasons of jobs are only for those who may read their queue. */
     private List<SavedProgress> visible(List<SavedProgress> all) {
         List<SavedProgress> shown = all.stream()
                 .filter(one -> isListed(ResourceType.GROUP, one.getName()))
                 .map(one -> caller.isVisible(AclOperation.READ, ResourceType.GROUP, one.getName())
-                        ? one
+                        ? one.toBuilder()
+                                .clearSchedules()
+                                .addAllSchedules(QueueBackups.schedules(one.getSchedulesList()).stream()
+                                        .map(schedule -> QueueBackups.withoutOwner(schedule)
+                                                .toByteString())
+                                        .toList())
+                                .build()
                         : one.toBuilder()
+                                .clearSchedules()
                                 .clearOpen()
                                 .addAllOpen(one.getOpenList().stream()
                                         .map(QueueBackups::withoutReasons)

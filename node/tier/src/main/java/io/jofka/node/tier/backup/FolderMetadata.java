@@ -12,6 +12,7 @@ import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.registry.machine.RegistryState;
@@ -107,10 +108,8 @@ record FolderMetadata(MetadataImage image, Backup backup, boolean hasAllTopics, 
                                 .anyMatch(log -> log.getTopic().equals(topic)))
                 .toList();
         topics.forEach(topic -> saved.addSourcesBuilder().setTopic(topic));
-        if (CallerAccess.current().isVisible(AclOperation.READ, ResourceType.GROUP, queue.name())) {
-            topics.forEach(topic ->
-                    saved.addAllSchedules(QueueBackups.schedules(queue, topic).getSchedulesList()));
-        } else if (all.getSchedulesCount() > 0) {
+        if (QueueSchedules.mayExist(all)
+                && !CallerAccess.current().isVisible(AclOperation.READ, ResourceType.GROUP, queue.name())) {
             notes.add("The schedules of queue " + queue.name() + " are not saved, because this user may not read it.");
         }
         if (all.hasPush()) {
@@ -121,6 +120,7 @@ record FolderMetadata(MetadataImage image, Backup backup, boolean hasAllTopics, 
                     .setTimeoutMs(push.getTimeoutMs())
                     .setWholeRecord(push.getWholeRecord())
                     .setWhere(push.getWhere())
+                    .setHeaderPrefix(push.getHeaderPrefix())
                     .putAllHeaders(Maps.transformValues(push.getHeadersMap(), _ -> ""));
             notes.add("The URL, secret and headers of the push of queue " + queue.name()
                     + " are not saved, because a folder holds no secrets of webhooks. A backup in a store has them.");

@@ -90,7 +90,7 @@ record OldReaders(Backup.Builder backup, List<MetadataRecord> records) {
     private static void addSchedules(JsonNode schedules, SavedProgress.Builder saved, Definition.Builder definition) {
         schedules
                 .path("progress")
-                .forEach(one -> saved.putSchedules(
+                .forEach(one -> saved.putScheduledUntilMs(
                         one.path("name").asText(), one.path("untilMs").asLong()));
         try {
             // each topic has all deleted schedules

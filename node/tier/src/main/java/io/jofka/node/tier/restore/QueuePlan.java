@@ -2,13 +2,13 @@ package io.jofka.node.tier.restore;
 
 import com.google.common.collect.Maps;
 import io.jofka.api.model.BackupGroup;
-import io.jofka.api.model.SavedSchedules;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContext;
 import java.util.ArrayList;
@@ -24,8 +24,7 @@ import java.util.function.BiConsumer;
  * @param queue what is merged into its definition
  * @param topics those in which it gets its saved state
  * @param configs those of a queue that the restore creates
- * @param scheduledUntilMs by schedule, the time up to which the topics have its records
- * @param imports the schedules that are checked like new ones
+ * @param isTrusted whether its schedules keep their rights; otherwise they are checked like new ones
  */
 record QueuePlan(
         QueueRef queue,
@@ -33,8 +32,8 @@ record QueuePlan(
         List<Position> positions,
         Map<String, String> configs,
         boolean resumes,
-        Map<String, Long> scheduledUntilMs,
-        List<SavedSchedules> imports) {
+        List<Schedule> schedules,
+        boolean isTrusted) {
     /** Prefix of the rows of {@link TierTables#RESTORE}, by the name of a queue that an unfinished restore has created. */
     static final String CREATED = "queue/";
 
@@ -58,25 +57,22 @@ record QueuePlan(
     }
 
     /** Call it when the topics have their records and types. Returns sentences about the schedules that are left out. */
-    List<String> apply(RestoreInput input, BiConsumer<String, SavedSchedules> importer) {
+    List<String> apply(RestoreInput input, BiConsumer<String, Schedule> importer) {
         List<QueueStates.Progress> progress = positions.stream()
                 .map(one -> new QueueStates.Progress(
                         one.partition(), one.offset(), one.saved().getOpenList()))
                 .toList();
         if (!topics.isEmpty() || input.request().isCluster()) {
-            input.cluster()
-                    .queues()
-                    .restore(queue, topics, progress, schedule -> Optional.ofNullable(scheduledUntilMs.get(schedule)));
+            input.cluster().queues().restore(queue, topics, progress);
         }
         List<String> notes = new ArrayList<>();
-        for (SavedSchedules schedule : imports) {
+        BiConsumer<String, Schedule> restore = isTrusted ? input.cluster().queues()::restoreSchedule : importer;
+        for (Schedule schedule : schedules) {
             try {
-                importer.accept(queue.name(), schedule);
+                restore.accept(queue.name(), schedule);
             } catch (ProblemException e) {
                 notes.add(RestoreRun.omission(
-                        "Schedule " + schedule.progress().getFirst().name() + " of queue " + queue.name()
-                                + " is not restored",
-                        e));
+                        "Schedule " + schedule.getName() + " of queue " + queue.name() + " is not restored", e));
             }
         }
         return notes;

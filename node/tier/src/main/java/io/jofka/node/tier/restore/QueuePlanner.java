@@ -12,8 +12,10 @@ import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.PushTarget;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.tier.backup.BackupContext;
@@ -78,7 +80,7 @@ record QueuePlanner(
             notes.add(
                     "Queue " + queue.name()
                             + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'.");
-            return Optional.of(new QueuePlan(queue, List.of(), List.of(), Map.of(), false, Map.of(), List.of()));
+            return Optional.of(new QueuePlan(queue, List.of(), List.of(), Map.of(), false, List.of(), true));
         }
         boolean skips = input.configs()
                 .groupValue(input.ownImage(), queue.name(), QueueConfigs.OFFSET_RESET)
@@ -98,13 +100,10 @@ record QueuePlanner(
                                         .setOffset(skips ? log.getEndOffset() : log.getStartOffset())
                                         .build())))
                 .toList();
-        Map<String, Long> untilMs = new HashMap<>();
-        queue.definition()
-                .getSchedulesList()
-                .forEach(one ->
-                        untilMs.put(one.getName(), input.source().listed().timeMs()));
-        return Optional.of(new QueuePlan(
-                queue, read.stream().map(TopicPlan::name).toList(), starts, Map.of(), false, untilMs, List.of()));
+        List<String> names = read.stream().map(TopicPlan::name).toList();
+        List<Schedule> schedules =
+                new SchedulePlanner(input, queue.name(), Optional.of(queue), names, notes).plan(List.of());
+        return Optional.of(new QueuePlan(queue, names, starts, Map.of(), false, schedules, true));
     }
 
     private Optional<QueuePlan> saved(QueueRef saved, Optional<QueueRef> existing, List<Position> all) {
@@ -139,6 +138,9 @@ record QueuePlanner(
                 ? saved.definition()
                 : Definition.newBuilder()
                         .setFixedTopics(saved.definition().getFixedTopics())
+                        .addAllDeletedSchedules(saved.definition().getDeletedSchedulesList().stream()
+                                .limit(QueueSchedules.MAX_DELETED)
+                                .toList())
                         .build();
         boolean resumes = isNew && request.resumesQueues() && !definition.hasPush();
         notes.add("Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
@@ -147,15 +149,15 @@ record QueuePlanner(
         if (existing.isEmpty() && saved.definition().hasPush() && !isTrusted) {
             notes.add(howToSet(name, saved.definition().getPush()));
         }
-        SchedulePlanner schedules = new SchedulePlanner(input, saved, existing, names, notes);
+        SchedulePlanner schedules = new SchedulePlanner(input, name, existing, names, notes);
         return Optional.of(new QueuePlan(
                 new QueueRef(name, definition),
                 names,
                 all.stream().filter(one -> getsState.test(one.topic())).toList(),
                 isNew ? configs(saved.name(), name) : Map.of(),
                 resumes,
-                schedules.untilMs(),
-                isTrusted ? List.of() : schedules.imports()));
+                schedules.plan(schedules.saved(saved)),
+                isTrusted));
     }
 
     /** Only the queue may have kept retention from its old jobs. */
@@ -217,6 +219,7 @@ record QueuePlanner(
                 + " --concurrency " + push.getConcurrency() + " --request-timeout "
                 + Math.ceilDiv(push.getTimeoutMs(), 1_000)
                 + " --body " + (push.getWholeRecord() ? "record" : "value")
+                + (push.getHeaderPrefix().isEmpty() ? "" : " --header-prefix " + quoted(push.getHeaderPrefix()))
                 + (push.getWhere().isEmpty() ? "" : " --where " + quoted(push.getWhere()));
     }
 

@@ -7,11 +7,11 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.SavedSchedules;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
@@ -43,7 +43,7 @@ final class RestoreRun {
     private final RestoreInput input;
     private final BackupContext cluster;
     private final ObjectStore tierStore;
-    private final BiConsumer<String, SavedSchedules> schedules;
+    private final BiConsumer<String, Schedule> schedules;
     private final List<String> notes = new ArrayList<>();
     private final Set<String> damage = ConcurrentHashMap.newKeySet();
     private long revision;
@@ -51,7 +51,7 @@ final class RestoreRun {
     private long percent;
 
     /** @param schedules adds schedules to a queue with the rights of the caller */
-    RestoreRun(RestorePlan plan, ObjectStore tierStore, BiConsumer<String, SavedSchedules> schedules) {
+    RestoreRun(RestorePlan plan, ObjectStore tierStore, BiConsumer<String, Schedule> schedules) {
         this.plan = plan;
         this.input = plan.input();
         this.cluster = input.cluster();

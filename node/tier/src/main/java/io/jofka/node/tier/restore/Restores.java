@@ -5,12 +5,12 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.SavedSchedules;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
@@ -35,10 +35,10 @@ public final class Restores {
     private final BackupContext cluster;
     private final BackupCatalog catalog;
     private final ObjectStore tierStore;
-    private final BiConsumer<String, SavedSchedules> schedules;
+    private final BiConsumer<String, Schedule> schedules;
 
     /** @param schedules adds schedules to a queue with the rights of the caller */
-    public Restores(BackupCatalog catalog, ObjectStore tierStore, BiConsumer<String, SavedSchedules> schedules) {
+    public Restores(BackupCatalog catalog, ObjectStore tierStore, BiConsumer<String, Schedule> schedules) {
         this.cluster = catalog.cluster();
         this.catalog = catalog;
         this.tierStore = tierStore;

@@ -1,112 +1,115 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.SavedSchedules;
-import io.jofka.api.model.ScheduleProgress;
+import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
-import io.jofka.node.queues.coordinator.RestoredSchedules;
+import io.jofka.node.queues.coordinator.QueueSchedules;
+import io.jofka.node.queues.machine.EarlierSchedules;
+import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.queues.proto.ScheduleState;
+import io.jofka.node.tier.proto.SavedProgress;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Decides where the schedules of a restored queue continue. Pure.
+ * Decides which schedules a queue gets, and where they continue. Changes nothing; blocks, and throws problems.
  *
  * @param topics those in which the queue gets its saved state
  * @param notes receives what is left out
  */
 record SchedulePlanner(
-        RestoreInput input, QueueRef saved, Optional<QueueRef> existing, List<String> topics, List<String> notes) {
-    private Definition own() {
-        return existing.map(QueueRef::definition).orElse(Definition.getDefaultInstance());
+        RestoreInput input, String queue, Optional<QueueRef> existing, List<String> topics, List<String> notes) {
+    /** The schedules of a queue in the backup, with the names that their topics get. */
+    List<Schedule> saved(QueueRef saved) {
+        List<SavedProgress> progress = input.backup().getQueuesList().stream()
+                .filter(one -> one.getName().equals(saved.name()))
+                .toList();
+        Map<String, Schedule> byName = new TreeMap<>();
+        for (Schedule earlier : saved.definition().getSchedulesList()) {
+            long untilMs = progress.stream()
+                    .flatMap(one ->
+                            Stream.ofNullable(one.getScheduledUntilMsMap().get(earlier.getName())))
+                    .findFirst()
+                    .orElse(input.source().listed().timeMs());
+            byName.put(earlier.getName(), EarlierSchedules.ofBackup(earlier, untilMs));
+        }
+        progress.forEach(one -> QueueBackups.schedules(one.getSchedulesList())
+                .forEach(schedule -> byName.put(schedule.getName(), schedule)));
+        return byName.values().stream()
+                .map(one -> one.toBuilder()
+                        .setTopic(input.request().prefix() + one.getTopic())
+                        .build())
+                .toList();
     }
 
-    private String topic(Schedule schedule) {
-        return input.request().prefix() + schedule.getTopic();
+    /** Returns what to restore. A schedule that the backup lacks has only its name, its topic and the time of the backup. */
+    List<Schedule> plan(List<Schedule> saved) {
+        boolean keepsRecords = !input.request().restoresTopics();
+        Definition own = existing.map(QueueRef::definition).orElse(Definition.getDefaultInstance());
+        Map<String, Schedule> live = new TreeMap<>();
+        existing.ifPresent(one ->
+                input.cluster().queues().schedules(one).forEach(schedule -> live.put(schedule.getName(), schedule)));
+        List<Schedule> restored = new ArrayList<>();
+        for (Schedule schedule : saved) {
+            Optional<Schedule> now = Optional.ofNullable(live.get(schedule.getName()));
+            boolean hasTopic = topics.contains(schedule.getTopic());
+            Optional<String> obstacle = hasTopic
+                    ? QueueSchedules.obstacle(own, schedule, now)
+                    : Optional.of("its topic " + schedule.getTopic() + " is not");
+            if (obstacle.isPresent() && (now.isEmpty() || hasTopic)) {
+                note(schedule, "is not restored, because " + obstacle.get() + ".");
+            } else if (keepsRecords && now.isEmpty()) {
+                // its topic may have the records of any time up to the deletion of the queue
+                restored.add(schedule.toBuilder()
+                        .setReachedMs(Math.max(
+                                schedule.getReachedMs(), input.cluster().wallMs()))
+                        .clearBacklog()
+                        .setState(ScheduleState.newBuilder()
+                                .setLastJob(schedule.getState().getLastJob()))
+                        .build());
+                note(schedule, "continues now. It does not make up for the times since the queue was deleted.");
+            } else if (!keepsRecords && obstacle.isEmpty()) {
+                restored.add(schedule);
+                live.remove(schedule.getName());
+                now.ifPresent(one -> noteUnknownTimes(schedule, one));
+            }
+        }
+        for (Schedule now : live.values()) {
+            if (!keepsRecords && topics.contains(now.getTopic())) {
+                Schedule lacking = Schedule.newBuilder()
+                        .setName(now.getName())
+                        .setTopic(now.getTopic())
+                        .setReachedMs(input.source().listed().timeMs())
+                        .build();
+                restored.add(lacking);
+                note(
+                        now,
+                        "is not in the backup, so only its times after "
+                                + Instant.ofEpochMilli(ScheduleTimes.unknownUntilMs(lacking, now))
+                                + " are produced again.");
+            }
+        }
+        return restored;
+    }
+
+    private void noteUnknownTimes(Schedule saved, Schedule now) {
+        long untilMs = ScheduleTimes.unknownUntilMs(saved, now);
+        if (untilMs > saved.getReachedMs()) {
+            note(
+                    now,
+                    "cannot repeat its times from " + Instant.ofEpochMilli(saved.getReachedMs()) + " to "
+                            + Instant.ofEpochMilli(untilMs)
+                            + ", because it was set anew, or changed more than once, after the backup.");
+        }
     }
 
     private void note(Schedule schedule, String predicate) {
-        notes.add("Schedule " + schedule.getName() + " of queue "
-                + input.request().prefix() + saved.name() + " " + predicate);
-    }
-
-    private Optional<Long> savedUntilMs(String schedule) {
-        return input.backup().getQueuesList().stream()
-                .filter(one -> one.getName().equals(saved.name()) && one.containsSchedules(schedule))
-                .map(one -> one.getSchedulesOrThrow(schedule))
-                .findFirst();
-    }
-
-    /** By schedule, the time up to which its topic has its records. One that is absent stays as it is. */
-    Map<String, Long> untilMs() {
-        boolean keepsRecords = !input.request().restoresTopics();
-        long backupMs = input.source().listed().timeMs();
-        Map<String, Long> untilMs = new HashMap<>();
-        for (Schedule schedule : saved.definition().getSchedulesList()) {
-            boolean exists = RestoredSchedules.named(own(), schedule.getName()).isPresent();
-            Optional<String> obstacle = obstacle(schedule);
-            if (obstacle.isPresent() && (!exists || topics.contains(topic(schedule)))) {
-                note(schedule, "is not restored, because " + obstacle.get() + ".");
-            } else if (keepsRecords && !exists) {
-                // its topic may have the records of any time up to the deletion of the queue
-                untilMs.put(schedule.getName(), input.cluster().wallMs());
-                note(schedule, "continues now. It does not make up for the times since the queue was deleted.");
-            } else if (!keepsRecords && obstacle.isEmpty()) {
-                untilMs.put(schedule.getName(), savedUntilMs(schedule.getName()).orElse(backupMs));
-            }
-        }
-        own().getSchedulesList().stream()
-                .filter(now -> !keepsRecords && topics.contains(now.getTopic()))
-                .forEach(now -> {
-                    untilMs.putIfAbsent(now.getName(), backupMs);
-                    noteForgottenTimes(now);
-                });
-        return Map.copyOf(untilMs);
-    }
-
-    private Optional<String> obstacle(Schedule schedule) {
-        return topics.contains(topic(schedule))
-                ? RestoredSchedules.obstacle(
-                        own(), schedule.toBuilder().setTopic(topic(schedule)).build())
-                : Optional.of("its topic " + schedule.getTopic() + " is not");
-    }
-
-    private void noteForgottenTimes(Schedule now) {
-        Optional<Long> untilMs = savedUntilMs(now.getName());
-        if (untilMs.isEmpty()) {
-            note(now, "was set after the backup, so only its times since then are produced again.");
-        } else if (untilMs.get() < now.getSinceMs()
-                && RestoredSchedules.named(saved.definition(), now.getName())
-                        .filter(was -> was.getSinceMs() == now.getSinceMs())
-                        .isEmpty()) {
-            note(
-                    now,
-                    "cannot repeat its times from " + Instant.ofEpochMilli(untilMs.get()) + " to "
-                            + Instant.ofEpochMilli(now.getSinceMs())
-                            + ", because it was set anew, or changed too often, after the backup.");
-        }
-    }
-
-    /** One for each schedule, so that one whose record the topic rejects does not keep the others out. */
-    List<SavedSchedules> imports() {
-        Map<String, Long> untilMs = untilMs();
-        return saved.definition().getSchedulesList().stream()
-                .filter(schedule -> obstacle(schedule).isEmpty() && untilMs.containsKey(schedule.getName()))
-                .map(schedule -> new SavedSchedules(
-                        topic(schedule),
-                        List.of(new ScheduleProgress(
-                                schedule.getName(), untilMs.getOrDefault(schedule.getName(), 0L), 0)),
-                        Base64.getEncoder()
-                                .encodeToString(Definition.newBuilder()
-                                        .addSchedules(schedule)
-                                        .addAllDeletedSchedules(
-                                                saved.definition().getDeletedSchedulesList())
-                                        .build()
-                                        .toByteArray())))
-                .toList();
+        notes.add("Schedule " + schedule.getName() + " of queue " + queue + " " + predicate);
     }
 }

@@ -13,7 +13,7 @@ import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueStates;
-import io.jofka.node.queues.proto.ScheduleStatus;
+import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContext;
 import java.util.HashMap;
@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -96,16 +96,22 @@ final class ModelProgress implements QueueStates, BackupContext.IdempotencyKeys 
     }
 
     @Override
-    public List<ScheduleStatus> holdSchedules(QueueRef queue, int holdMs) {
+    public List<Schedule> schedules(QueueRef queue) {
+        return List.of();
+    }
+
+    @Override
+    public OptionalLong holdSchedules(QueueRef queue, int holdMs) {
         throw new AssertionError("the queue has no schedules");
     }
 
     @Override
-    public void restore(
-            QueueRef saved,
-            List<String> topics,
-            List<QueueStates.Progress> progress,
-            Function<String, Optional<Long>> savedUntilMs) {
+    public void restoreSchedule(String queue, Schedule saved) {
+        throw new AssertionError("the queue has no schedules");
+    }
+
+    @Override
+    public void restore(QueueRef saved, List<String> topics, List<QueueStates.Progress> progress) {
         for (QueueStates.Progress one : progress) {
             nextJob = one.position();
             openJobs.clear();

@@ -106,11 +106,7 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
 
     /** Refreshes the metadata. If that fails, unknown topics count as created after the subscription, so no record is skipped. */
     private ClusterImage recentImage() {
-        try {
-            var _ = calls.images().catchUp(CATCH_UP_MS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = calls.images().catchUp(CATCH_UP_MS);
         return calls.images().current();
     }
 

@@ -2,7 +2,9 @@ package io.jofka.node.rest.data.schema;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.rest.data.json.JsonOut;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Converts keys and values that have a schema to plain JSON. Belongs to one reader; not thread-safe. */
 @FunctionalInterface
@@ -20,6 +22,15 @@ public interface RecordDecoder {
      * @throws InvalidValue if the bytes should have been decoded, but cannot be
      */
     int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out);
+
+    /** The key or value as JSON; null if it is null or has no schema. Throws like {@link #decode}. */
+    default @Nullable ByteBuffer json(String topic, RecordPart part, LogRecord record, JsonView view) {
+        JsonOut out = new JsonOut(0);
+        boolean isNull = (part == RecordPart.KEY ? record.key() : record.value()) == null;
+        return isNull || decode(topic, part, record, false, view, out) == NO_SCHEMA
+                ? null
+                : ByteBuffer.wrap(out.array(), 0, out.length());
+    }
 
     /** Whether the client's class has all fields of the schema version last used for decoding; empty without either. */
     default Optional<Boolean> isExactFit() {

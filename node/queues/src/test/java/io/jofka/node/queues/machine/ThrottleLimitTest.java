@@ -1,4 +1,4 @@
-package io.jofka.node.queues.push;
+package io.jofka.node.queues.machine;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
@@ -7,7 +7,7 @@ import io.jofka.node.queues.proto.Offset;
 import org.junit.jupiter.api.Test;
 
 class ThrottleLimitTest {
-    private static final long NEXT_DAY = ThrottleLimit.LIMIT_NANOS + 1;
+    private static final long NEXT_DAY = ThrottleLimit.LIMIT_MS + 1;
 
     private final ThrottleLimit limit = new ThrottleLimit();
 
