@@ -73,8 +73,7 @@ public final class CrashableNode implements TestNode {
             return;
         }
         isKilled = true;
-        links.unplug(id);
-        disk.endJournal();
+        links.unplug(id, disk::endJournal);
         ended = CompletableFuture.runAsync(
                 () -> {
                     try {

@@ -1,5 +1,6 @@
 package io.jofka.tests.harness;
 
+import java.util.function.BiConsumer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,21 +61,28 @@ public final class Links implements AutoCloseable {
         return port;
     }
 
-    /** Breaks all connections from and to a node and refuses new ones, as the end of its process does. */
-    synchronized void unplug(int node) {
+    /**
+     * Breaks all connections from and to a node and refuses new ones, as the end of its process does.
+     *
+     * @param crash runs when nobody can hear the node any longer, and before it can notice that
+     */
+    synchronized void unplug(int node, Runnable crash) {
         unplugged.add(node);
-        applyPlugs();
+        forEachRelay((relay, isPlugged) -> relay.mute(!isPlugged));
+        crash.run();
+        forEachRelay(Relay::enable);
     }
 
     synchronized void plugIn(int node) {
         unplugged.remove(node);
-        applyPlugs();
+forEachRelay((relay, isPlugged) -> relay.mute(!isPlugged));
+forEachRelay(Relay::enable);
     }
 
-    private void applyPlugs() {
+    private void forEachRelay(BiConsumer<Relay, Boolean> withPlug) {
         relays.forEach((link, both) -> both.forEach(
-                relay -> relay.enable(!unplugged.contains(link.from()) && !unplugged.contains(link.to()))));
-        clients.forEach((node, fronts) -> fronts.forEach(relay -> relay.enable(!unplugged.contains(node))));
+                relay -> withPlug.accept(relay, !unplugged.contains(link.from()) && !unplugged.contains(link.to()))));
+        clients.forEach((node, fronts) -> fronts.forEach(relay -> withPlug.accept(relay, !unplugged.contains(node))));
     }
 
     /** Waits until clients can reach a node that listens. */

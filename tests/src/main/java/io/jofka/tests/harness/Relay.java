@@ -91,6 +91,7 @@ final class Relay implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
     private volatile boolean isEnabled = true;
+    private volatile boolean isMuted;
     private volatile @Nullable ServerSocket listening;
 
     /** Starts to forward the loopback port {@code port} to {@code behind}. */
@@ -127,6 +128,11 @@ final class Relay implements AutoCloseable {
     /** Breaks all connections. Data that was held back is lost. */
     void breakConnections() {
         sockets.forEach(Relay::reset);
+    }
+
+    /** Sets whether all data is dropped, while the connections stay open. */
+    void mute(boolean now) {
+        isMuted = now;
     }
 
     /** A relay that is not enabled has no connections and refuses new ones. */
@@ -261,7 +267,10 @@ final class Relay implements AutoCloseable {
                 if (piece.isEnd()) {
                     break;
                 }
-                if (way.tearsNow()) {
+                if (isMuted) {
+ continue;
+ }
+ if (way.tearsNow()) {
                     out.write(piece.bytes(), 0, piece.bytes().length / 2);
                     break;
                 }

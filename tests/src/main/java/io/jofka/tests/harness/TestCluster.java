@@ -136,7 +136,7 @@ public final class TestCluster implements AutoCloseable {
             throw new IllegalStateException("crashes inside the JVM need Linux, a C compiler and ./jofka test");
         }
         TestCluster cluster = new TestCluster(name, size, true, more).withDisks();
-        cluster.ids().forEach(cluster.links()::unplug);
+        cluster.ids().forEach(id -> cluster.links().unplug(id, () -> {}));
         cluster.isEmbedded = true;
         return cluster;
     }
