@@ -275,6 +275,8 @@ paths:
         - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/KeyVersion'}
         - {$ref: '#/components/parameters/ValueVersion'}
+        - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/Original'}
       requestBody:
         required: true
         content:
@@ -344,6 +346,8 @@ paths:
         - {name: progress, in: query, description: Whether a stream reports its progress every second, schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/ReaderVersion'}
         - {$ref: '#/components/parameters/Contains'}
+        - {$ref: '#/components/parameters/DeadLetterOf'}
+        - {$ref: '#/components/parameters/Origin'}
       responses:
         '200':
           description: A page or a stream of records
@@ -405,6 +409,8 @@ paths:
         A copy has the key, value and headers of its original and a new timestamp. A typed target encodes plain JSON. If the
         target rejects a record, nothing of that page is stored, and the problem has its `partition` and `offset`.
 
+        Unless `records` names them, it leaves out dead letters whose headers name another topic than the source and the target.
+
         Send a new `Idempotency-Key` with each page, so that a retry stores no record twice.
       parameters:
         - {name: cursor, in: query, description: Cursor from the previous response, schema: {type: string, maxLength: 65536}}
@@ -422,12 +428,110 @@ paths:
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/DryRun'}
+        - {$ref: '#/components/parameters/DeadLetterOf'}
+        - {name: anyOrigin, in: query, description: "Also copy dead letters that came from other topics than the target", schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CopySpec'}}}}
       responses:
         '200':
           description: The page was copied, or would be (dry run)
           headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CopyResult'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/records/file:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    post:
+      operationId: loadFile
+      x-right: write topic
+      tags: [Records]
+      summary: Load a file of lines, rows or JSON
+      description: |
+        The body is the file, also packed with gzip. The node checks all its records before it stores the first one, so a
+        fault stores nothing. The problem then has the `line`, and the `format` and `columns` that were found. Messages name
+        a parameter as `?name`.
+
+        If the request fails while it stores, the problem is `OUTCOME_UNKNOWN`, with the number of records that are `stored`
+        and an `idempotencyKey`. The same request with that `Idempotency-Key` stores the rest. Send a key of your own to
+        continue after a broken connection too.
+      parameters:
+        - {name: format, in: query, description: "How the file holds records. By default csv for text/csv and for parameters of tables, and otherwise lines, or values for JSON that spans lines. auto takes what the name and the content suggest", schema: {type: string, enum: [auto, lines, csv, tsv, values, json, whole]}}
+        - {name: name, in: query, description: "Name of the file, as a hint at its format", schema: {type: string, maxLength: 1000}}
+        - {name: encoding, in: query, description: "Such as windows-1252. By default UTF-8, or what a byte order mark says", schema: {type: string, maxLength: 64}}
+        - {name: keySeparator, in: query, description: "Separates the key from the value in each line", schema: {type: string, maxLength: 1000}}
+        - {name: keyField, in: query, description: "The column, or member of each JSON value, that is the key", schema: {type: string, maxLength: 1000}}
+        - {name: delimiter, in: query, description: "Separates the cells of CSV. By default a comma, semicolon, tab or |, as found", schema: {type: string, maxLength: 2}}
+        - {name: headerLine, in: query, description: "The line with the header of a table. By default it is found", schema: {type: integer, format: int32, minimum: 1}}
+        - {name: columns, in: query, description: "Names of the columns of a table without a header, separated by commas", schema: {type: string, maxLength: 8192}}
+        - {name: quotes, in: query, description: "Whether quotes enclose cells. Otherwise they are text", schema: {type: boolean}}
+        - {name: rename, in: query, description: "COLUMN=FIELD stores a column under another name", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
+        - {name: drop, in: query, description: "A column to leave out", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
+        - {name: 'null', in: query, description: "The text of cells that have no value", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
+        - {name: decimalSeparator, in: query, description: "Whether 1.250 or 1,250 is 1.25. By default, the other numbers decide", schema: {type: string, enum: [point, comma]}}
+        - {name: dateOrder, in: query, description: "What 01/02/2026 means. By default, the other dates decide", schema: {type: string, enum: [dmy, mdy, ymd]}}
+        - {name: timeZone, in: query, description: "The zone of times without an offset, such as UTC or Europe/Berlin", schema: {type: string, maxLength: 64}}
+        - {name: key, in: query, description: "Key for records that have none", schema: {type: string, maxLength: 65536}}
+        - {name: partition, in: query, description: "Partition of all records", schema: {type: integer, format: int32, minimum: 0}}
+        - {name: repartition, in: query, description: "Let the keys of a dump choose their partitions", schema: {type: boolean}}
+        - {name: header, in: query, description: "NAME=VALUE adds a header to all records", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
+        - {name: tombstones, in: query, description: "Store empty values as tombstones", schema: {type: boolean}}
+        - {name: valueSchemaId, in: query, description: "Encode the values with this schema", schema: {type: integer, format: int32, minimum: 0}}
+        - {name: valueMessage, in: query, description: "Protobuf message of the values. Required if all values fit several", schema: {type: string, minLength: 1, maxLength: 1000}}
+        - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
+        - {$ref: '#/components/parameters/Original'}
+        - {$ref: '#/components/parameters/KeyVersion'}
+        - {$ref: '#/components/parameters/ValueVersion'}
+        - {name: compression, in: query, description: "Of the batches. By default that of the topic", schema: {type: string, enum: [none, gzip, snappy, lz4, zstd]}}
+        - {$ref: '#/components/parameters/Acks'}
+        - {$ref: '#/components/parameters/ProduceTimeoutMs'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/DryRun'}
+        - {name: maxRecords, in: query, description: "Ends a dry run after so many records, for the preview of a large file", schema: {type: integer, format: int64, minimum: 1}}
+        - {name: part, in: query, description: "For a stream that is sent in parts, of which the records before a fault are stored. With more, the node takes only the whole records at the start of the body", schema: {type: string, enum: [whole, more, last]}}
+        - {name: firstLine, in: query, description: "The number of the first line of a part", schema: {type: integer, format: int64, minimum: 1, maximum: 4611686018427387903}}
+      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}, x-other-content: {'*/*': {schema: {type: string, format: binary}}}}
+      responses:
+        '200':
+          description: All records were stored, or would be (dry run)
+          headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LoadResult'}}}
+        '207': {description: The records of a part before its fault were stored, content: {application/json: {schema: {$ref: '#/components/schemas/LoadResult'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      operationId: saveFile
+      x-right: read topic
+      tags: [Records]
+      summary: Save a topic, a search or selected records as CSV or JSON lines
+      description: |
+        Streams the committed records that exist now, decoded unless `raw` is true. The response is complete or fails: with a
+        problem or, once it has begun, with a broken connection.
+      parameters:
+        - {name: type, in: query, description: "By default CSV, or what Accept asks for", schema: {type: string, enum: [csv, json]}}
+        - {name: raw, in: query, description: "Save the stored bytes, as a dump that loads again", schema: {type: boolean, default: false}}
+        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers and _topic", schema: {type: string, maxLength: 8192}}
+        - {name: heading, in: query, description: "Whether CSV has a row with the names of its columns", schema: {type: boolean}}
+        - {name: spreadsheet, in: query, description: "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text", schema: {type: boolean}}
+        - {name: records, in: query, description: "Save these records instead of a search, as PARTITION:OFFSET or PARTITION:FIRST-LAST, separated by commas", schema: {type: string, maxLength: 8192}}
+        - {name: from, in: query, description: "Save only records from this time on (RFC 3339, a date, a time ago such as -5m, or milliseconds since 1970)", schema: {type: string, maxLength: 64}}
+        - {name: to, in: query, description: "Save only records up to this time", schema: {type: string, maxLength: 64}}
+        - {name: maxRecords, in: query, description: "Save at most so many records", schema: {type: integer, format: int64, minimum: 1}}
+        - {name: skipFailed, in: query, description: "Leave out the records on which a filter fails. Otherwise the request fails", schema: {type: boolean}}
+        - {name: isolation, in: query, description: "Without it, the request fails if an open transaction hides records for five seconds", schema: {type: string, enum: [readCommitted, readUncommitted]}}
+        - {name: keyFormat, in: query, description: "With schema, keys that may be numbers are decoded too", schema: {type: string, enum: [auto, schema]}}
+        - {name: valueFormat, in: query, description: "The same for values", schema: {type: string, enum: [auto, schema]}}
+        - {$ref: '#/components/parameters/ReaderVersion'}
+        - {$ref: '#/components/parameters/Where'}
+        - {$ref: '#/components/parameters/Contains'}
+        - {$ref: '#/components/parameters/KeyEquals'}
+        - {$ref: '#/components/parameters/HeaderEquals'}
+        - {$ref: '#/components/parameters/ValueContains'}
+        - {$ref: '#/components/parameters/JsonPointer'}
+        - {$ref: '#/components/parameters/Equals'}
+        - {$ref: '#/components/parameters/DeadLetterOf'}
+      responses:
+        '200':
+          description: The file
+          headers: {Jofka-Missing-Columns: {description: "Indexes of the columns that some of the first values lack, from 0", schema: {type: string}}}
+          content: {text/csv: {schema: {type: string, format: binary}}}
+          x-other-content: {application/x-ndjson: {schema: {type: string, format: binary}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/schemas:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
@@ -570,6 +674,8 @@ paths:
         - {name: to, in: query, description: "Last offset to return, or last time (RFC 3339, a date, or a time ago such as -5m)", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/ReaderVersion'}
         - {$ref: '#/components/parameters/Contains'}
+        - {$ref: '#/components/parameters/DeadLetterOf'}
+        - {$ref: '#/components/parameters/Origin'}
       responses:
         '200': {description: A page of records, content: {application/json: {schema: {$ref: '#/components/schemas/RecordPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -708,6 +814,7 @@ paths:
         - {name: nameContains, in: query, description: Return only groups whose name contains this text, schema: {type: string, maxLength: 249}}
         - {name: state, in: query, description: "Return only groups in one of these states: empty, preparingRebalance, completingRebalance, reconciling, stable, notReady", style: form, explode: false, schema: {type: array, maxItems: 8, items: {type: string}}}
         - {name: figures, in: query, description: Include the recent lag of each group, schema: {type: boolean}}
+        - {name: lag, in: query, description: "Include the current lag of each group in its figures, also in seconds. This reads the logs", schema: {type: boolean, default: false}}
       responses:
         '200': {description: "A page of groups, sorted by name", content: {application/json: {schema: {$ref: '#/components/schemas/GroupPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -3229,7 +3336,7 @@ components:
     Isolation: {name: isolation, in: query, description: Whether to return records of open transactions, schema: {type: string, enum: [readCommitted, readUncommitted], default: readCommitted}}
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
-    Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data whose schema is in a subject of the topic. schema decodes data with any schema. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
+    Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data with the schema that its id names, if the caller may read that. schema also decodes what may be a number of eight bytes, and always says why data does not decode. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
     Longs: {name: longs, in: query, description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
@@ -3244,6 +3351,9 @@ components:
     ValueVersion: {name: valueVersion, in: query, description: "The version that encodes values: a number, latest or auto. Defaults to schema.value.version of the topic", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
     ReaderVersion: {name: readerVersion, in: query, description: "Show and filter values with the field names and defaults of this version of their subject: a number or latest. By default, each has its own", schema: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$'}}
     Contains: {name: contains, in: query, description: "Return only records whose key, value or headers contain this text, in any case", schema: {type: string, maxLength: 4096}}
+    DeadLetterOf: {name: deadLetterOf, in: query, description: Return only dead letters whose headers name this topic as their origin, schema: {type: string, maxLength: 249}}
+    Origin: {name: origin, in: query, description: Add origin to dead letters, schema: {type: boolean, default: false}}
+    Original: {name: original, in: query, description: "The stored record of which the records are edits, as PARTITION:OFFSET or TOPIC:PARTITION:OFFSET. They keep its schemas, messages, key, value, headers and partition unless they give others. Needs the right to read it", schema: {type: string, maxLength: 300}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
     Instance: {name: instance, in: path, required: true, description: Name of the consumer instance, schema: {type: string}}
     Cluster: {name: cluster, in: path, required: true, description: The id of this cluster, schema: {type: string}}
@@ -3282,6 +3392,11 @@ components:
         node: {type: integer, format: int32, description: The node that responded}
         errors: {type: array, items: {$ref: '#/components/schemas/ProblemPointer'}}
         cursor: {type: string, description: "With SEARCH_INCOMPLETE, the cursor to continue from"}
+        line: {type: integer, format: int64, description: The line of a file at which its fault begins}
+        format: {type: string, description: The format in which that file was read}
+        columns: {type: array, items: {type: string}, description: The columns that were found in that file}
+        stored: {type: integer, format: int64, description: So many records of a file are stored at least}
+        idempotencyKey: {type: string, description: With which a repeated request stores the rest of that file}
       example:
         type: /problems/unknown-topic-or-partition
         title: Topic or partition does not exist
@@ -3363,7 +3478,7 @@ components:
         recordsPerSecond: {type: number, format: double, description: Records written per second}
         groups: {type: integer, format: int32, description: Number of groups with committed offsets in the topic}
         lagRecords: {type: integer, format: int64, description: Lag of the group that is furthest behind. Absent if there is none or the lag is unknown}
-        lagGroup: {type: string, description: The group that is furthest behind}
+        lagGroup: {type: string, description: "The group that is furthest behind, if the caller may describe it"}
         records: {type: integer, format: int64, description: "Offsets in use. This includes transaction markers and records that compaction has removed"}
       example: {sizeBytes: 1048576, recordsPerSecond: 120.4, groups: 2, lagRecords: 37, lagGroup: billing}
     TopicPage:
@@ -3708,11 +3823,19 @@ components:
         valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
         valueError: {type: string, description: Why the value could not be decoded}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
+        origin: {$ref: '#/components/schemas/DeadLetterOrigin'}
         valueTruncated: {type: boolean, description: Whether the value was truncated to maxValueBytes}
         valueSizeBytes: {type: integer, format: int32, description: Size of the complete value}
         unreadable: {type: string, description: "Why the records from offset to lastOffset cannot be read. Key, value and timestamp are absent"}
         lastOffset: {type: integer, format: int64, description: Present only with unreadable}
       example: {partition: 2, offset: 41, timestampMs: 1767225600000, key: o-17, value: {total: 12.5}}
+    DeadLetterOrigin:
+      type: object
+      description: Where a dead letter came from, according to the headers of Jofka, Kafka Connect or Spring Kafka.
+      required: [topic, error]
+      properties:
+        topic: {type: string}
+        error: {type: string, description: The start of the reason for its failure. Empty if no header has one}
     RecordPage:
       type: object
       required: [records, nextOffset, highWatermark, logStartOffset, lastStableOffset]
@@ -3928,6 +4051,28 @@ components:
         progress: {$ref: '#/components/schemas/SearchProgress'}
         missedOffsets: {type: integer, format: int64, description: Offsets whose records were deleted before the copy reached them}
         heldBackOffsets: {type: integer, format: int64, description: "In the first page: offsets that the copy leaves out because they wait for open transactions"}
+        otherOrigins: {type: integer, format: int32, description: Dead letters that this request has left out because they came from another topic than the target}
+    LoadResult:
+      type: object
+      required: [records, format, columns, notes]
+      properties:
+        records: {type: integer, format: int64, description: "Number of records that were stored, or would be"}
+        format: {type: string, description: As it was given or found}
+        columns: {type: array, items: {type: string}, description: "The columns of a table, or the members of the first JSON value"}
+        notes: {type: array, items: {type: string}, description: What may not be as expected}
+        preview: {type: array, items: {$ref: '#/components/schemas/LoadSample'}, description: "In a dry run, the first ten records"}
+        bytes: {type: integer, format: int64, description: "With part=more, the bytes that the node has taken. Send the others again"}
+        lines: {type: integer, format: int64, description: The lines in these bytes}
+        problem: {$ref: '#/components/schemas/Problem'}
+      example: {records: 2500, format: csv, columns: [id, total], notes: []}
+    LoadSample:
+      type: object
+      description: A record before a schema encodes it. Key and value are cut off after 4 KiB.
+      required: [line]
+      properties:
+        line: {type: integer, format: int64}
+        key: {type: string}
+        value: {type: string}
     EmptiedTopic:
       type: object
       required: [deletedOffsets, partitions, dryRun]
@@ -3995,6 +4140,7 @@ components:
       properties:
         lagRecords: {type: integer, format: int64, description: Total of all partitions}
         lagChange: {type: integer, format: int64, description: Change over the last minute. Positive if the lag has grown}
+        lagSeconds: {type: integer, format: int64, description: Age of the oldest unread record. Only in a list with lag=true}
       example: {lagRecords: 37, lagChange: -1200}
     GroupPage:
       type: object
@@ -4044,6 +4190,7 @@ components:
         topics: {type: array, maxItems: 1000, items: {type: string}, description: Reset all partitions of these topics}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/FetchPosition'}, description: New offset of each partition}
         partitions: {type: array, minItems: 1, items: {type: integer, format: int32, minimum: 0}, description: Reset only these partitions of the one topic in topics}
+        allowSkip: {type: boolean, description: "Whether the reset may skip unread records. By default it may, unless it goes to a time ago"}
       example: {to: earliest, topics: [orders]}
     OffsetMove:
       type: object

@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
+    <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
   </dependencies>
   <profiles>
     <profile>

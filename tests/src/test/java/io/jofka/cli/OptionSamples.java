@@ -220,7 +220,7 @@ final class OptionSamples {
                     + ",\"offset\":0,\"key\":\"d\",\"value\":\"é\"}\n{\"partition\":0,\"offset\":1,\"value\":\"\"}\n";
         }
         if (options.contains("--repartition")) {
-            return (String.join(",", CsvDump.COLUMNS) + "\n").repeat(2) + ",1,0,,\"d\",é,,,,\n";
+            return ("topic,partition,offset,timestamp,key,value,headers,tombstone,keyBase64,valueBase64" + "\n").repeat(2) + ",1,0,,\"d\",é,,,,\n";
         }
         if (options.matches(".*(=csv|=tsv|--delimiter|--header-line|--columns|--no-quotes).*")) {
             return options.contains("=tsv") ? "id\ta;b\nid\tc;d\n\"k\"\té;f\ng;h\n" : "id;a,b\nid;c,d\n\"k\";é,f\n";

@@ -6,6 +6,11 @@ package io.jofka.api.model;
  * @param cursor continues the copy, unless it is {@code atEnd}
  * @param missedOffsets offsets whose records were deleted before the copy reached them
  * @param heldBackOffsets in the first page: offsets that the copy leaves out because they wait for open transactions
+ * @param otherOrigins dead letters that were left out because they name another topic than the target
  */
 public record CopyResult(
-        int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets) {}
+        int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets, int otherOrigins) {
+    public CopyResult(int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets) {
+        this(copied, cursor, atEnd, progress, missedOffsets, heldBackOffsets, 0);
+    }
+}

@@ -3,13 +3,21 @@ package io.jofka.api.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** New committed offsets, given by exactly one of {@code to}, {@code shiftBy} and {@code offsets}. */
+/**
+ * New committed offsets, given by exactly one of {@code to}, {@code shiftBy} and {@code offsets}.
+ *
+ * @param allowSkip whether the reset may skip unread records; by default it may, unless it goes to a time ago
+ */
 public record OffsetReset(
         @Nullable String to,
         @Nullable Long shiftBy,
         @Nullable List<String> topics,
         @Nullable List<FetchPosition> offsets,
-        @Nullable List<Integer> partitions) {
+        @Nullable List<Integer> partitions, @Nullable Boolean allowSkip) {
+    public OffsetReset(@Nullable String to, @Nullable Long shiftBy, @Nullable List<String> topics, @Nullable List<FetchPosition> offsets, @Nullable List<Integer> partitions) {
+        this(to, shiftBy, topics, offsets, partitions, null);
+    }
+
     /** For all partitions of the topics. */
     public OffsetReset(
             @Nullable String to,

@@ -233,7 +233,7 @@ final class SettingsTable {
                     "32MiB",
                     1024,
                     GIB,
-                    "Maximum size of an HTTP request body, before and after decompression. NDJSON streams are limited to 1 GiB instead."),
+                    "Maximum size of an HTTP request body, before and after decompression. NDJSON streams and files are limited to 1 TiB instead."),
             size("jofka.rest.max-headers", "16KiB", 1024, MIB, "Maximum size of the headers of a request."),
             duration(
                     "jofka.rest.idle",

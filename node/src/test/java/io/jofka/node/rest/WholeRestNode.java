@@ -1,5 +1,6 @@
 package io.jofka.node.rest;
 
+import java.nio.file.Path;
 import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.common.NoNetwork;
@@ -57,7 +58,7 @@ public final class WholeRestNode extends RestNode {
         log.admitting(transactions::admit);
         live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork(), _ -> false);
         with(BEANS, _ -> {
-            Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0);
+            Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0, Path.of(System.getProperty("java.io.tmpdir")));
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);

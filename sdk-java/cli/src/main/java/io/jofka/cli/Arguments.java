@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import java.util.Arrays;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ final class Arguments {
         int before = typed.size() - given.length;
         String[] read = given.clone();
         for (int i = 0; i < given.length; i++) {
-            if (before >= 0 && Utf8.indexOfInvalidByte(typed.get(before + i)) < 0) {
+            if (before >= 0 && isUtf8(typed.get(before + i))) {
                 read[i] = new String(typed.get(before + i), StandardCharsets.UTF_8);
             } else if (given[i].indexOf(REPLACEMENT) >= 0) {
                 throw new IllegalArgumentException("argument '" + given[i] + "' is not UTF-8");
@@ -52,7 +53,7 @@ final class Arguments {
         int from = 0;
         for (int i = 0; i < commandLine.length; i++) {
             if (commandLine[i] == 0) {
-                parts.add(Bytes.part(commandLine, from, i));
+                parts.add(Arrays.copyOfRange(commandLine, from, i));
                 from = i + 1;
             }
         }
@@ -61,5 +62,9 @@ final class Arguments {
 
     private static boolean isAscii(String text) {
         return text.chars().allMatch(c -> c < 128);
+    }
+
+    private static boolean isUtf8(byte[] bytes) {
+        return Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
     }
 }

@@ -8,7 +8,6 @@ import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.ProblemException;
-import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -87,10 +86,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat recordFormat = output.format(main);
-        Usage.rejectIf(
-                readerVersion.isPresent() && !output.decodes(main),
-                "--raw and dumps have the stored bytes, so they exclude --reader-version");
+        
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
         Usage.rejectIf(
                 !group.isEmpty() && partitions != null,
@@ -100,7 +96,8 @@ final class ConsumeCommand implements Callable<Integer> {
                 .autoCommit(false)
                 .from(start.atEnd() ? ConsumerConfig.From.LATEST : ConsumerConfig.From.EARLIEST)
                 .maxRecords((int) Math.min(most, 500));
-        try (Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
+        try (RecordOutput out = output.open(main, false, readerVersion, new PlainRecords(main, readerVersion)::of);
+Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
             StartPosition reading = new StartPosition(consumer, main);
             if (group.isEmpty()) {
@@ -109,11 +106,11 @@ final class ConsumeCommand implements Callable<Integer> {
                 checkGroup();
                 reading.subscribe(topics, start);
             }
-            main.out().records(recordFormat.heading());
+            main.out().records(out.heading(topics.getFirst()));
             if (end) {
                 noteOpenTransactions();
             }
-            print(consumer, reading, recordFormat);
+            print(consumer, reading, out);
         }
         return ExitCode.DONE.number();
     }
@@ -173,19 +170,15 @@ final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat recordFormat) {
-        PlainRecords plain = new PlainRecords(main, readerVersion);
+    private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordOutput out) {
         long left = most;
         boolean ended = false;
         long sinceNanos = System.nanoTime();
         while (left > 0 && !ended && !main.interruption().requested()) {
-            ByteArrayOutputStream text = new ByteArrayOutputStream();
+            
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(WAIT);
             List<ConsumerRecord<byte[], byte[]>> wanted = records.subList(0, (int) Math.min(left, records.size()));
-            for (ConsumerRecord<byte[], byte[]> record : output.decodes(main) ? plain.of(wanted) : wanted) {
-                text.writeBytes(recordFormat.bytes(record));
-            }
-            main.out().records(text.toByteArray());
+            main.out().records(out.bytes(wanted));
             // commit only what was printed: the next consumer gets the rest again
             if (!group.isEmpty() && !records.isEmpty()) {
                 commit(consumer, records, left);

@@ -1,5 +1,7 @@
 package io.jofka.cli;
 
+import java.util.List;
+import java.util.Optional;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.KeyLookup;
 import io.jofka.sdk.Serde;
@@ -42,7 +44,15 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat recordFormat = output.format(main);
+        try (RecordOutput out = output.open(main, true, Optional.empty(), records -> records)) {
+            ConsumerRecord<byte[], byte[]> record = find();
+            main.out().records(out.heading(topic));
+            main.out().records(out.bytes(List.of(record)));
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private ConsumerRecord<byte[], byte[]> find() {
         KeyLookup lookup = isBase64 ? new KeyLookup(topic, Base64.getDecoder().decode(key)) : new KeyLookup(topic, key);
         if ("all".equals(partition)) {
             lookup.allPartitions();
@@ -50,14 +60,12 @@ final class GetCommand implements Callable<Integer> {
             Usage.rejectIf(!partition.matches("\\d{1,9}"), "--partition must be a number or all");
             lookup.partition(Integer.parseInt(partition));
         }
-        ConsumerRecord<byte[], byte[]> record = main.client()
+        return main.client()
                 .latest(output.decodes(main) ? lookup : lookup.storedBytes(), Serde.bytes(), Serde.bytes())
                 .orElseThrow(() -> new StoppedException(
                         ExitCode.NOT_FOUND,
                         "The key '" + key + "' is not in " + topic + ", or has been deleted.",
                         null));
-        main.out().records(recordFormat.heading());
-        main.out().records(recordFormat.bytes(record));
-        return ExitCode.DONE.number();
+        
     }
 }

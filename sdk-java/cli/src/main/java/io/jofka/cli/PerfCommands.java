@@ -1,5 +1,8 @@
 package io.jofka.cli;
 
+import java.util.concurrent.atomic.AtomicReference;
+import io.jofka.sdk.error.JofkaException;
+import org.jspecify.annotations.Nullable;
 import io.jofka.api.batch.Compression;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
@@ -72,25 +75,24 @@ final class PerfCommands {
         try (Progress progress = main.progress();
                 Producer<byte[], byte[]> producer = main.client().producer(settings, Serde.bytes(), Serde.bytes())) {
             stats = new PerfStats(progress, records);
-            RecordSender sending = new RecordSender(producer, new Progress(main.err(), false), 0);
+            AtomicReference<@Nullable JofkaException> failed = new AtomicReference<>();
             long start = System.nanoTime();
-            for (long i = 0; i < records && !main.interruption().requested(); i++) {
-                if (rate > 0) {
-                    awaitTurn(start + i * 1_000_000_000 / rate);
-                }
-                sending.throwFailure();
+            for (long i = 0; i < records && failed.get() == null && !main.interruption().requested(); i++) { if (rate > 0) { awaitTurn(start + i * 1_000_000_000 / rate); }
                 long sent = System.nanoTime();
                 producer.send(new ProducerRecord<>(topic, null, value), (place, failure) -> {
                     if (failure == null) {
                         stats.done(size, (System.nanoTime() - sent) / 1000);
                     } else {
-                        sending.failed(failure);
+                        failed.compareAndSet(null, failure);
                     }
                 });
                 stats.show();
             }
             producer.flush();
-            sending.throwFailure();
+            JofkaException failure = failed.get();
+if (failure != null) {
+throw failure;
+}
         }
         report(stats, true);
     }

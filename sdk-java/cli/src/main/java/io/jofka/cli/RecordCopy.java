@@ -27,6 +27,9 @@ final class RecordCopy {
                     "Send copies to the partitions of their originals, as within one topic. Otherwise their keys choose.")
     private boolean keepsPartitions;
 
+    @Option(names = "--any-origin", description = "Also copy dead letters that came from other topics than the target.")
+    private boolean takesAnyOrigin;
+
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue a copy that has stopped.")
     private Optional<String> cursor = Optional.empty();
 
@@ -38,13 +41,15 @@ final class RecordCopy {
     private long failed;
     private long missed;
     private long heldBack;
+private long otherOrigins;
     private @Nullable String firstFailure;
 
     /** The result for {@code --output json}. */
-    public record Summary(long copied, long failed, long missedOffsets, long heldBackOffsets) {}
+    public record Summary(long copied, long failed, long missedOffsets, long heldBackOffsets, long otherOrigins) {}
 
     ExitCode run(Main main, String topic, String target, Map<String, String> filters) {
         Usage.rejectIf(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
+Usage.rejectIf(!selected.isEmpty() && takesAnyOrigin, "--record copies any record, so it excludes --any-origin");
         CopySpec spec = new CopySpec(
                 target,
                 selected.isEmpty()
@@ -85,7 +90,10 @@ final class RecordCopy {
             parameters.keySet().removeAll(List.of("from", "to"));
             parameters.put("cursor", next);
         });
-        parameters.put("dryRun", Boolean.toString(dryRun));
+        if (takesAnyOrigin) {
+parameters.put("anyOrigin", "true");
+}
+parameters.put("dryRun", Boolean.toString(dryRun));
         return parameters;
     }
 
@@ -96,6 +104,7 @@ final class RecordCopy {
         failed += page.progress().failed();
         missed += page.missedOffsets();
         heldBack += page.heldBackOffsets();
+otherOrigins += page.otherOrigins();
         firstFailure = firstFailure == null ? page.progress().firstFailure() : firstFailure;
     }
 
@@ -108,7 +117,7 @@ final class RecordCopy {
 
     private ExitCode report(Main main, String target) {
         if (main.out().json()) {
-            main.out().json(new Summary(copied, failed, missed, heldBack));
+            main.out().json(new Summary(copied, failed, missed, heldBack, otherOrigins));
         }
         main.out()
                 .printMessage((dryRun ? "Would copy " : "Copied ") + NumberFormat.of(copied, "record") + " to " + target
@@ -123,6 +132,9 @@ final class RecordCopy {
             main.warn("The copy leaves out the last " + NumberFormat.of(heldBack, "offset")
                     + ", which waited for open transactions.");
         }
-        return missed > 0 || (copied == 0 && failed > 0) ? ExitCode.INPUT : ExitCode.DONE;
+        if (otherOrigins > 0) {
+main.warn("The copy leaves out " + NumberFormat.of(otherOrigins, "dead letter") + " of other topics than " + target + "; --any-origin includes those.");
+}
+return missed > 0 || (copied == 0 && failed + otherOrigins > 0) ? ExitCode.INPUT : ExitCode.DONE;
     }
 }

@@ -10,21 +10,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Formats records for printing. */
+/** Prints a record by a template. */
 interface RecordFormat {
     byte[] bytes(ConsumerRecord<byte[], byte[]> record);
 
-    /** What comes before the first record. */
-    default byte[] heading() {
-        return new byte[0];
-    }
-
-    /** Accepts {@code value}, {@code json}, {@code csv}, or a template with {@code %} as in kcat. */
+    /** Accepts {@code value}, or a template with {@code %} as in kcat. */
     static RecordFormat of(String format) {
         return switch (format) {
             case "value" -> template("%s\\n");
-            case "json" -> JsonLine::of;
-            case "csv" -> new CsvDump();
             default -> {
                 if (format.indexOf('%') < 0) {
                     throw new IllegalArgumentException("'" + format

@@ -20,6 +20,9 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that name a subject and the file with a schema for it. */
 final class SchemaFile {
+    /** More than a cluster accepts. */
+    private static final int MAX_BYTES = 64 << 20;
+
     private static final Pattern REFERENCE = Pattern.compile("(.+?)(?::(\\d{1,9}|latest))?");
     private static final Set<String> AVRO_MEMBERS = Set.of("fields", "symbols", "size", "values", "logicalType");
     private static final Set<String> JSON_MEMBERS = Set.of("$schema", "$ref", "properties", "oneOf", "anyOf", "allOf");
@@ -55,7 +58,7 @@ final class SchemaFile {
 
     SchemaSpec read(Main main) throws IOException {
         String text = file.toString().equals("-")
-                ? TextFiles.decode(main.in().readNBytes(LineInput.MAX_LINE_BYTES))
+                ? TextFiles.decode(main.in().readNBytes(MAX_BYTES))
                 : TextFiles.read(file);
         if (text.isBlank()) {
             throw new IOException(file + ": it is empty");

@@ -63,17 +63,17 @@ final class SearchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RecordFormat recordFormat = output.format(main);
+        
         Search<byte[], byte[]> search = main.client().search(config(), Serde.bytes(), Serde.bytes());
-        try (Progress progress = main.progress()) {
-            byte[] heading = recordFormat.heading();
+        try (RecordOutput out = output.open(main, true, readerVersion, records -> records);
+Progress progress = main.progress()) { byte[] heading = out.heading(topic);
             while (!search.atEnd() && found < most && !main.interruption().requested()) {
                 List<ConsumerRecord<byte[], byte[]>> matches =
                         search.next().stream().limit(most - found).toList();
                 ByteArrayOutputStream lines = new ByteArrayOutputStream();
                 lines.writeBytes(heading);
                 heading = new byte[0];
-                matches.forEach(record -> lines.writeBytes(recordFormat.bytes(record)));
+                lines.writeBytes(out.bytes(matches));
                 progress.clear();
                 main.out().records(lines.toByteArray());
                 found += matches.size();

@@ -19,11 +19,11 @@ final class SearchFilters {
             description = "Only records with this key.")
     private Optional<String> key = Optional.empty();
 
-    @Option(names = "--contains", paramLabel = "TEXT", description = "Only values that contain this text.")
+    @Option(names = "--value-contains", paramLabel = "TEXT", description = "Only values that contain this text, in this case.")
     private Optional<String> text = Optional.empty();
 
     @Option(
-            names = "--text",
+            names = {"--contains", "--text"},
             paramLabel = "TEXT",
             description = "Only records whose key, value or headers contain this text, in any case.")
     private Optional<String> anyText = Optional.empty();

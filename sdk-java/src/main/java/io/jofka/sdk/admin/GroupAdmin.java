@@ -31,6 +31,11 @@ public final class GroupAdmin {
         return calls.getAllPages(GroupPage.class, "/groups", GroupPage::items, GroupPage::nextPageToken);
     }
 
+    /** Like {@link #list}, with the current lag of each group in its figures. */
+    public List<Group> listWithLag() {
+        return calls.getAllPages(GroupPage.class, "/groups?lag=true", GroupPage::items, GroupPage::nextPageToken);
+    }
+
     public Group get(String group) {
         return calls.get(Group.class, path(GROUP, group));
     }

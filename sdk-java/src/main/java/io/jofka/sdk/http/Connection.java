@@ -1,5 +1,6 @@
 package io.jofka.sdk.http;
 
+import java.net.SocketException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,7 @@ final class Connection implements AutoCloseable {
     private int to;
     private long idleSince;
     private boolean isReusable = true;
+private boolean isRejected;
     private volatile Runnable onClose = () -> {};
 
     /** {@code wire} is the socket underneath TLS, or {@code socket} itself. */
@@ -65,6 +67,17 @@ final class Connection implements AutoCloseable {
             out.write(body.array(), body.arrayOffset() + body.position(), size);
         }
         out.flush();
+    }
+
+    /** Sends a large body after its head. A node that rejects it closes the connection, and its response says why. */
+    void send(HttpRequest.Upload body) throws IOException {
+        socket.setKeepAlive(true);
+        try {
+            body.writeTo(out);
+            out.flush();
+        } catch (SocketException closedByNode) {
+            isRejected = true;
+        }
     }
 
     /** Reads status and headers. Skips interim responses. Waits until they arrive or the connection is closed. */
@@ -190,7 +203,7 @@ final class Connection implements AutoCloseable {
 
     /** Whether the connection can be used for another exchange. */
     boolean isReusable() {
-        return isReusable && from == to;
+        return isReusable && !isRejected && from == to;
     }
 
     /** Sets the socket read timeout for the body of the current response. */

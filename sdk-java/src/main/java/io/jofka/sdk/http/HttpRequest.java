@@ -1,5 +1,8 @@
 package io.jofka.sdk.http;
 
+import java.io.IOException;
+import java.util.Optional;
+import java.io.OutputStream;
 import io.jofka.sdk.json.Json;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -16,6 +19,7 @@ import java.util.stream.Collectors;
  * @param body heap buffer, sent from position to limit without moving them; empty for none
  * @param timeout for the whole call, including retries; zero for the timeout of the client
  * @param repeatable whether the request may be sent again if its outcome is unknown
+ * @param upload a body that is too large for memory; its attempts have no time limit, since they take as long as it needs
  */
 public record HttpRequest(
         String method,
@@ -23,8 +27,20 @@ public record HttpRequest(
         Map<String, String> headers,
         ByteBuffer body,
         Duration timeout,
-        boolean repeatable) {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+        boolean repeatable, Optional<Upload> upload) { private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    /** A body that is written again for each attempt. */
+    public interface Upload {
+        long size();
+
+        /** Writes exactly {@link #size} bytes. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    public HttpRequest(String method, String path, Map<String, String> headers, ByteBuffer body, Duration timeout, boolean repeatable) {
+        this(method, path, headers, body, timeout, repeatable, Optional.empty());
+    }
+
 
     public HttpRequest {
         headers = Map.copyOf(headers);
@@ -48,19 +64,20 @@ public record HttpRequest(
         return new HttpRequest(method, path, with("Content-Type", type), bytes, timeout, repeatable);
     }
 
-    public HttpRequest header(String name, String value) {
-        return new HttpRequest(method, path, with(name, value), body, timeout, repeatable);
+    public HttpRequest body(String type, Upload large) {
+        return new HttpRequest(method, path, with("Content-Type", type), NOTHING, timeout, repeatable, Optional.of(large));
     }
 
+    public HttpRequest header(String name, String value) { return new HttpRequest(method, path, with(name, value), body, timeout, repeatable, upload); }
+
     public HttpRequest timeout(Duration longest) {
-        return new HttpRequest(method, path, headers, body, longest, repeatable);
+        return new HttpRequest(method, path, headers, body, longest, repeatable, upload);
     }
 
     public HttpRequest asRepeatable() {
-        return new HttpRequest(method, path, headers, body, timeout, true);
-    }
+        return new HttpRequest(method, path, headers, body, timeout, true, upload); }
 
-    /** URL-encodes a path segment or the value of a query parameter. */
+ /** URL-encodes a path segment or the value of a query parameter. */
     public static String encoded(String text) {
         // in a path, these two would name the same or the parent resource
         return text.equals(".") || text.equals("..")

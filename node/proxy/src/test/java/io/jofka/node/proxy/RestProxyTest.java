@@ -1,5 +1,6 @@
 package io.jofka.node.proxy;
 
+import java.nio.file.Path;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
@@ -42,7 +43,7 @@ class RestProxyTest {
 
     private void start(int maxConsumers, long timeoutMs, String url) {
         node.with(List.of(), _ -> {
-            Records records = new Records(node.platform, node.extensions, IdempotencyConfig.defaults(), () -> 0);
+            Records records = new Records(node.platform, node.extensions, IdempotencyConfig.defaults(), () -> 0, Path.of(System.getProperty("java.io.tmpdir")));
             started.add(new RestProxy(
                     node.platform,
                     node.extensions,

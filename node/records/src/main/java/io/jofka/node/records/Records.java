@@ -1,5 +1,8 @@
 package io.jofka.node.records;
 
+import io.jofka.node.records.files.LoadRoute;
+import java.nio.file.Path;
+import io.jofka.node.records.files.SaveRoute;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.records.convert.ConversionRoutes;
@@ -54,10 +57,10 @@ public final class Records implements NodeFeature {
                 node.platform(),
                 node.extensions(),
                 keyConfig(node.settings(), node.platform().node().memory().account(MemoryBudget.Part.IDEMPOTENCY_KEYS)),
-                node.broker()::appendedBatches);
-    }
+                node.broker()::appendedBatches, node.settings().path("jofka.data-dir")); }
 
-    public Records(Platform platform, Extensions extensions, IdempotencyConfig keys, LongSupplier appendedBatches) {
+    /** @param directory for files while they are loaded */
+ public Records(Platform platform, Extensions extensions, IdempotencyConfig keys, LongSupplier appendedBatches, Path directory) {
         PartitionServices log = platform.partitions();
         this.idempotency = new IdempotencyService(
                 platform.images(),
@@ -90,9 +93,9 @@ public final class Records implements NodeFeature {
                         log.offsets(),
                         search));
         CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
-        extensions
-                .routes()
-                .add("readLatest", (in, out, at) -> search.latest(in, out, at.topic()))
+        LoadRoute load = new LoadRoute(platform.data(), platform.images(), produce, directory);
+SaveRoute save = new SaveRoute(platform.data(), platform.images(), log, search);
+extensions.routes().add("loadFile", (in, out, at) -> load.serve(in, out, at.topic())).add("saveFile", (in, out, at) -> save.serve(in, out, at.topic())).add("readLatest", (in, out, at) -> search.latest(in, out, at.topic()))
                 .add("copyRecords", (in, out, at) -> copy.serve(in, out, at.topic()));
         register(extensions.routes(), new ConversionRoutes(platform.data(), platform.images()));
         extensions.kafkaApis(RecordApis.of(platform));

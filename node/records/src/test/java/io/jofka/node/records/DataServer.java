@@ -1,5 +1,6 @@
 package io.jofka.node.records;
 
+import java.nio.file.Path;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 
@@ -89,7 +90,7 @@ public class DataServer implements AutoCloseable {
                 new PartitionServices(log, log, log, log),
                 TestPlatform.producerIds(System.nanoTime() & 0xffff_ffffL));
         extensions = new Extensions(platform);
-        records = new Records(platform, extensions, keys, () -> 0);
+        records = new Records(platform, extensions, keys, () -> 0, Path.of(System.getProperty("java.io.tmpdir")));
         idempotency = records.idempotency();
         HttpRouting.Builder routing = HttpRouting.builder()
                 .addFilter(OpenAccess.filter())

@@ -48,9 +48,10 @@ public final class OpenApiContract {
      * The values that a query parameter accepts.
      *
      * @param choices empty if any text is valid
+     * @param isRepeatable whether the parameter may be given several times
      */
     public record QuerySchema(
-            long minimum, long maximum, int maxLength, List<String> choices, Optional<String> defaultValue) {}
+            long minimum, long maximum, int maxLength, List<String> choices, Optional<String> defaultValue, boolean isRepeatable) {}
 
     /** @param byMethod sorted */
     record Template(List<String> segments, Map<String, Operation> byMethod) {
@@ -163,17 +164,18 @@ public final class OpenApiContract {
                 .filter(parameter -> "query".equals(parameter.get("in")))
                 .forEach(parameter -> query.put(
                         String.valueOf(parameter.get("name")),
-                        querySchema(resolve(document, map(parameter, "schema")))));
+                        querySchema(resolve(document, map(parameter, "schema")), Objects.equals(parameter.get("explode"), true))));
         return query;
     }
 
-    private static QuerySchema querySchema(Map<?, ?> schema) {
+    private static QuerySchema querySchema(Map<?, ?> schema, boolean isRepeatable) {
         return new QuerySchema(
                 schema.get("minimum") instanceof Number min ? min.longValue() : Long.MIN_VALUE,
                 schema.get("maximum") instanceof Number max ? max.longValue() : Long.MAX_VALUE,
                 schema.get("maxLength") instanceof Number length ? length.intValue() : Parameters.MAX_TEXT,
                 list(schema, "enum").stream().map(Object::toString).toList(),
-                Optional.ofNullable(schema.get("default")).map(Object::toString));
+                Optional.ofNullable(schema.get("default")).map(Object::toString),
+isRepeatable);
     }
 
     /** Follows the {@code $ref} of a node, if it has one. */

@@ -5,7 +5,6 @@ import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,19 +23,25 @@ public final class Parameters {
     /** Maximum length of a value unless the operation sets its own; cursors are the longest values. */
     static final int MAX_TEXT = 65_536;
 
-    public static final Parameters NONE = new Parameters(Map.of(), List.of());
+    public static final Parameters NONE = new Parameters(Map.of(), Map.of());
 
     private final Map<String, String> values = new HashMap<>();
 
-    /** @param names all that the operation accepts */
-    private Parameters(Map<String, List<String>> query, Collection<String> names) {
+    private final Map<String, List<String>> repeated = new HashMap<>();
+
+    /** @param accepted all that the operation accepts */
+    private Parameters(Map<String, List<String>> query, Map<String, OpenApiContract.QuerySchema> accepted) {
+        Set<String> names = accepted.keySet();
         List<Problem.Pointer> faults = new ArrayList<>();
         query.forEach((name, given) -> {
-            if (!names.contains(name)) {
+            OpenApiContract.QuerySchema schema = accepted.get(name);
+if (schema == null) {
                 String takes = names.isEmpty() ? "it has none" : "valid parameters are " + String.join(", ", names);
                 faults.add(
                         fault(name, "'" + abbreviate(name) + "' is not a parameter of this operation; " + takes + "."));
-            } else if (given.size() > 1) {
+            } else if (schema.isRepeatable()) {
+repeated.put(name, given.isEmpty() ? List.of("") : given);
+} else if (given.size() > 1) {
                 faults.add(fault(name, "'" + name + "' is specified " + given.size() + " times."));
             } else {
                 values.put(name, given.isEmpty() ? "" : given.getFirst());
@@ -67,8 +72,7 @@ public final class Parameters {
                 all,
                 OperationMatch.of(request)
                         .operation()
-                        .map(operation -> operation.query().keySet())
-                        .orElse(Set.of()));
+                        .map(OpenApiContract.Operation::query).orElse(Map.of()));
     }
 
     private static Problem.Pointer fault(String name, String detail) {
@@ -90,8 +94,13 @@ public final class Parameters {
         return text(name, MAX_TEXT);
     }
 
+    /** The values of a parameter that may be repeated. */
+    public List<String> all(String name) {
+        return repeated.getOrDefault(name, List.of());
+    }
+
     public boolean has(String name) {
-        return values.containsKey(name);
+        return values.containsKey(name) || repeated.containsKey(name);
     }
 
     /** The value, which must be one of {@code allowed}, or {@code absent} if the parameter is missing. */

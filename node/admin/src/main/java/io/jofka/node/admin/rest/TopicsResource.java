@@ -1,5 +1,6 @@
 package io.jofka.node.admin.rest;
 
+import io.jofka.api.model.TopicFigures;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.PartitionAssignment;
 import io.jofka.api.model.Topic;
@@ -94,8 +95,14 @@ public final class TopicsResource {
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
         List<Topic> items = slice.map(
-                topic -> views.topic(topic, withFigures ? platform.stats().topic(image, topic) : null));
-        return new TopicPage(items, slice.nextPageToken().orElse(null), slice.total());
+                topic -> views.topic(topic, withFigures ? visibleFigures(platform.stats().topic(image, topic)) : null)); return new TopicPage(items, slice.nextPageToken().orElse(null), slice.total()); }
+
+    /** Counts a group that the caller may not describe, but does not name it. */
+    private static TopicFigures visibleFigures(TopicFigures all) {
+        String group = all.lagGroup();
+        return group == null || CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, group)
+                ? all
+                : new TopicFigures(all.sizeBytes(), all.recordsPerSecond(), all.groups(), all.lagRecords(), null, all.records());
     }
 
     @POST

@@ -1,5 +1,9 @@
 package io.jofka.node.groups.rest;
 
+import io.jofka.node.common.Clock;
+import java.util.function.Function;
+import io.jofka.api.model.GroupFigures;
+import java.util.concurrent.TimeUnit;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Group;
 import io.jofka.api.model.GroupLag;
@@ -50,7 +54,10 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public final class GroupsResource {
 
-    private final GroupCalls groups;
+    private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+private final Clock clock;
+private final GroupCalls groups;
     private final GroupViews views;
     private final GroupOffsets offsets;
     private final GroupLags lags;
@@ -58,7 +65,8 @@ public final class GroupsResource {
 
     @Inject
     GroupsResource(Platform platform, GroupCalls groups) {
-        this.groups = groups;
+        this.clock = platform.clock();
+this.groups = groups;
         this.views = new GroupViews(platform.images());
         this.offsets = new GroupOffsets(groups, views, platform.images());
         this.lags = new GroupLags(platform, groups, offsets);
@@ -73,8 +81,8 @@ public final class GroupsResource {
             @QueryParam("nameContains") @DefaultValue("") String part,
             @QueryParam("complete") @DefaultValue("false") boolean complete,
             @QueryParam("state") @DefaultValue("") String state,
-            @QueryParam("figures") @DefaultValue("false") boolean withFigures) {
-        Paging paging = Paging.of(limit, pageToken);
+            @QueryParam("figures") @DefaultValue("false") boolean withFigures,
+@QueryParam("lag") @DefaultValue("false") boolean withLag) { Paging paging = Paging.of(limit, pageToken);
         ListGroups request = new ListGroups(states(state), Set.of());
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
@@ -87,8 +95,22 @@ public final class GroupsResource {
                 .sorted(Comparator.comparing(Listed::group))
                 .toList();
         Paging.Slice<Listed> slice = paging.byText(all, Listed::group);
-        return new GroupPage(
-                described(slice.items(), withFigures), slice.nextPageToken().orElse(null), slice.total());
+        long deadlineNanos = clock.nanos() + MAX_LAG_NANOS;
+Function<String, @Nullable GroupFigures> figures = name -> withLag ? currentFigures(name, deadlineNanos) : withFigures ? metrics.group(name) : null;
+return new GroupPage( described(slice.items(), figures), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    /** A group with an unavailable partition, or for which there is no time left, has no lag in seconds. */
+    private GroupFigures currentFigures(String name, long deadlineNanos) {
+        GroupFigures measured = metrics.group(name);
+        try {
+            GroupLag lag = clock.nanos() - deadlineNanos < 0 ? lags.of(name) : null;
+            return lag == null || lag.unavailablePartitions() != null
+                    ? measured
+                    : new GroupFigures(lag.lagRecords(), measured.lagChange(), lag.lagSeconds());
+        } catch (ProblemException deletedOrUnavailable) {
+            return measured;
+        }
     }
 
     private static Set<GroupState> states(String words) {
@@ -106,7 +128,7 @@ public final class GroupsResource {
     }
 
     /** Adds the member count to each group, requested from all coordinators in parallel. */
-    private List<Group> described(List<Listed> listed, boolean withFigures) {
+    private List<Group> described(List<Listed> listed, Function<String, @Nullable GroupFigures> figures) {
         List<CompletableFuture<Outcome<Description>>> pending = listed.stream()
                 .map(group -> groups.sendAsync(new DescribeGroup(group.group()), 0))
                 .toList();
@@ -121,7 +143,7 @@ public final class GroupsResource {
                     group,
                     description,
                     groups.coordinator(group.group()),
-                    withFigures ? metrics.group(group.group()) : null));
+                    figures.apply(group.group())));
         }
         return described;
     }

@@ -1,5 +1,7 @@
 package io.jofka.node.records.copy;
 
+import io.jofka.node.common.DeadLetterOrigin;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
@@ -21,16 +23,20 @@ final class CopyPage implements RecordSink, AutoCloseable {
     private final int maxBytes;
     private final TopicImage target;
     private final boolean keepsPartitions;
+ private final boolean takesAnyOrigin;
     private final List<CopiedRecord> records = new ArrayList<>();
     /** For each position, the first offset that did not fit. */
     private final Map<Position, Long> deferred = new HashMap<>();
 
     private @Nullable String unreadable;
     private long bytes;
+ private int otherOrigins;
 
-    /** @param maxBytes only the first record may exceed this */
-    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions) {
-        this.target = target;
+    /**
+ * @param maxBytes only the first record may exceed this
+ * @param takesAnyOrigin whether a search also copies the dead letters of other topics than the target
+ */
+    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions, boolean takesAnyOrigin) { this.takesAnyOrigin = takesAnyOrigin; this.target = target;
         this.keepsPartitions = keepsPartitions;
         this.memory = memory;
         this.maxBytes = maxBytes;
@@ -38,16 +44,38 @@ final class CopyPage implements RecordSink, AutoCloseable {
 
     @Override
     public void record(Position position, LogRecord record) {
-        long size = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
-        if (isFull() || (!records.isEmpty() && bytes + size > maxBytes)) {
+        if (deferred.isEmpty() && !takesAnyOrigin && isOfOtherTopic(position, record)) {
+            otherOrigins++;
+        } else if (!deferred.isEmpty() || !add(position.partition(), record)) {
             deferred.putIfAbsent(position, record.offset());
-            return;
+        }
+    }
+
+    /** A letter that was replayed to its topic keeps its headers, but is an ordinary record there. */
+    private boolean isOfOtherTopic(Position position, LogRecord record) {
+        return DeadLetterOrigin.of(record.headers())
+                .filter(origin -> !origin.topic().equals(target.name()) && !origin.topic().equals(position.topic()))
+                .isPresent();
+    }
+
+    /** Returns false if the page has no room for the record. */
+    boolean add(TopicPartition source, LogRecord record) {
+        long size = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
+        if (!records.isEmpty() && bytes + size > maxBytes) {
+            return false;
         }
         memory.acquire(size);
         bytes += size;
-        int partition =
-                keepsPartitions ? position.partition().partition() : DeadLetterOrigin.partitionIn(target, record);
-        records.add(new CopiedRecord(position.partition(), record.copy(), partition));
+        int partition = keepsPartitions
+                ? source.partition()
+                : DeadLetterOrigin.partitionIn(target.name(), target.partitions().size(), record.headers());
+        records.add(new CopiedRecord(source, record.copy(), partition));
+        return true;
+    }
+
+    /** The number of dead letters that were left out. */
+    int otherOrigins() {
+        return otherOrigins;
     }
 
     @Override
@@ -61,9 +89,7 @@ final class CopyPage implements RecordSink, AutoCloseable {
         return 0;
     }
 
-    boolean isFull() {
-        return !deferred.isEmpty();
-    }
+    
 
     /** Moves the positions back to the records that did not fit, so that the next page starts with them. */
     void rewind() {

@@ -1,8 +1,8 @@
 package io.jofka.node.records.copy;
 
+import io.jofka.node.records.read.RecordLookup;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.CopySpec;
 import io.jofka.api.model.PartitionRecord;
 import io.jofka.node.access.AclOperation;
@@ -18,7 +18,6 @@ import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.records.read.MultiPartitionReader;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.records.read.PagedRead;
-import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.Positions;
 import io.jofka.node.records.read.ReadOptions;
 import io.jofka.node.records.read.RecordFormat;
@@ -50,7 +49,7 @@ public record CopyRoute(
     private static final int MAX_SELECTED = 10_000;
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int PAGE_RECORDS = 2_000;
-    private static final int FETCH_BYTES = 16 << 10;
+    
     private static final List<String> FILTERS = Stream.concat(
                     Searches.PARAMETERS.stream(), Stream.of("from", "keyFormat", "valueFormat"))
             .filter(name -> !name.equals("order"))
@@ -80,9 +79,10 @@ public record CopyRoute(
         }
         // all records may go to one partition, in one batch, and grow when they are encoded
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
-        AdmissionLimit reads = context.admission().reads(0);
+        boolean takesAnyOrigin = params.flag("anyOrigin").orElse(false) || source.id().equals(target.topic().id());
+ AdmissionLimit reads = context.admission().reads(0);
         reads.acquire(1);
-        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, target.topic(), keepsPartitions)) {
+        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, target.topic(), keepsPartitions, takesAnyOrigin)) {
             Continuation continuation = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
@@ -93,6 +93,7 @@ public record CopyRoute(
             continuation.progress().write(out);
             out.ascii(",\"missedOffsets\":").number(continuation.missedOffsets());
             out.ascii(",\"heldBackOffsets\":").number(continuation.heldBackOffsets());
+out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
             context.responses().json(response, out.raw('}'));
         } finally {
             reads.release(1);
@@ -141,40 +142,11 @@ public record CopyRoute(
         });
         int first = params.integer("cursor", 0, wanted.size(), 0);
         int next = first;
-        while (next < wanted.size() && next - first < PAGE_RECORDS && add(source, wanted.get(next), next, page)) {
-            next++;
-        }
+ RecordLookup records = new RecordLookup(context, log.fetch());
+        while (next < wanted.size() && next - first < PAGE_RECORDS && page.add(
+                        new TopicPartition(source.id(), wanted.get(next).partition()),
+                        records.require(source, wanted.get(next).partition(), wanted.get(next).offset(), "/records/" + next))) { next++; }
         PagedRead.Progress progress = new PagedRead.Progress(next - first, wanted.size() - next, 0, "");
         return new Continuation(Integer.toString(next), next == wanted.size(), progress, 0, 0);
-    }
-
-    /** Returns false if the page has no room for the record. */
-    private boolean add(TopicImage source, PartitionRecord wanted, int index, CopyPage page) {
-        if (wanted.offset() >= 0 && source.partition(wanted.partition()).isPresent()) {
-            Position position =
-                    new Position(source.name(), new TopicPartition(source.id(), wanted.partition()), wanted.offset());
-            int before = page.records().size();
-            MultiPartitionReader.Result result = MultiPartitionReader.of(context, log.fetch())
-                    .read(List.of(position), new ReadOptions(1, FETCH_BYTES, 0, Isolation.READ_COMMITTED, ""), page);
-            if (page.isFull()) {
-                return false;
-            }
-            if (page.records().size() > before
-                    && page.records().getLast().record().offset() == wanted.offset()) {
-                return true;
-            }
-            result.unavailable().stream()
-                    .map(MultiPartitionReader.Unavailable::problem)
-                    .filter(problem -> problem.fault() != Fault.OFFSET_OUT_OF_RANGE)
-                    .findFirst()
-                    .ifPresent(problem -> {
-                        throw new ProblemException(problem);
-                    });
-        }
-        throw ProblemException.at(
-                Fault.NOT_FOUND,
-                "/records/" + index,
-                "There is no committed record at offset " + wanted.offset() + " of partition " + wanted.partition()
-                        + ".");
     }
 }

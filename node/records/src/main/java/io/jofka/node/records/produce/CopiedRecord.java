@@ -1,8 +1,6 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.LogRecord;
-import io.jofka.api.json.JsonText;
-import io.jofka.api.json.Utf8;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.UuidBytes;
 import io.jofka.node.rest.Problem;
@@ -50,18 +48,10 @@ public record CopiedRecord(TopicPartition source, LogRecord record, int partitio
         }
     }
 
-    /** A typed topic encodes plain JSON and text, and checks bytes that name their schema. */
     private @Nullable ByteBuffer input(@Nullable ByteBuffer stored, PartInput input, int maxJsonDepth) {
-        if (stored == null) {
-            return null;
+        if (stored != null) {
+            input.setByContent(stored, record.headers(), maxJsonDepth);
         }
-        byte[] bytes = new byte[stored.remaining()];
-        stored.get(stored.position(), bytes);
-        boolean namesSchema = (bytes.length > 0 && bytes[0] == 0) || input.part.idIn(record.headers()) != null;
-        if (!namesSchema && Utf8.isValid(bytes, 0, bytes.length)) {
-            boolean isJson = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth);
-            input.setSource(isJson ? PartInput.Form.JSON : PartInput.Form.TEXT, "");
-        }
-        return ByteBuffer.wrap(bytes);
+        return stored == null ? null : stored.duplicate();
     }
 }

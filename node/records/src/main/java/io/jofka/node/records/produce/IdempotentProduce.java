@@ -62,7 +62,10 @@ public record IdempotentProduce(
      * @param source adds the records; may be called more than once
      */
     void serve(ProduceCall call, ByteBuffer body, Consumer<BatchCollector> source) {
-        String key = key(call.request());
+        serve(call, key(call.request()), body, source);
+    }
+
+    void serve(ProduceCall call, String key, ByteBuffer body, Consumer<BatchCollector> source) {
         check(call);
         TopicTarget target = call.target();
         IdempotencyKey scoped = idempotency.restoreScopedKey(ofCaller(key), List.of(target.topic()));
@@ -134,7 +137,7 @@ public record IdempotentProduce(
                 CallerAccess.current().caller().login().principal().toString(), key);
     }
 
-    private static void check(ProduceCall call) {
+    static void check(ProduceCall call) {
         if (call.producer() != null) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER, "Send either Producer headers or an Idempotency-Key, not both.");

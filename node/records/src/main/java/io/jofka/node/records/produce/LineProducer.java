@@ -164,8 +164,7 @@ final class LineProducer {
                 return;
             }
             if (errors.isEmpty()) {
-                checkTopicRules();
-                open.records().add(fields, RecordLocation.DOCUMENT, errors);
+                fields.checkTopicRules(settings, clock); open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
             if (errors.isEmpty()) {
                 // the defaults of a schema can make a record much larger than its line
@@ -177,23 +176,6 @@ final class LineProducer {
             open.addFailure(line, rejection.problem(), size);
         }
         sendIfFull();
-    }
-
-    /** The leader would reject the other lines of the batch too. */
-    private void checkTopicRules() {
-        if (settings.compact() && fields.key == null) {
-            throw new ProblemException(Fault.INVALID_RECORD, "Records in a compacted topic must have a key.");
-        }
-        if (fields.timestampMs < 0 || settings.logAppendTime()) {
-            return;
-        }
-        long aheadMs = fields.timestampMs - clock.wallMs();
-        if (aheadMs > settings.timestampAfterMaxMs() || -aheadMs > settings.timestampBeforeMaxMs()) {
-            throw new ProblemException(
-                    Fault.INVALID_TIMESTAMP,
-                    "The timestamp " + fields.timestampMs + " is further from the node's time than message.timestamp."
-                            + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic allows.");
-        }
     }
 
     private void rejectLongLine() {

@@ -1,5 +1,11 @@
 package io.jofka.node.records.produce;
 
+import java.nio.ByteBuffer;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.api.json.JsonText;
+import java.util.List;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.json.Utf8;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
@@ -7,12 +13,14 @@ import io.jofka.node.rest.data.schema.RecordPart;
 import org.jspecify.annotations.Nullable;
 
 /** How the key or the value of the current record was given. Reused for the next record. */
-final class PartInput {
-    enum Form {
+public final class PartInput {
+ public enum Form {
         BYTES,
         /** Valid JSON. */
         JSON,
-        /** The text of a JSON string. */
+        /** A JSON object whose strings are the cells of a table. */
+ ROW,
+ /** The text of a JSON string. */
         STRING,
         /** From a parameter or attribute: a string or, if the schema allows none, JSON. */
         TEXT
@@ -43,6 +51,31 @@ final class PartInput {
     void setSource(Form as, String at) {
         form = as;
         pointer = at;
+    }
+
+    /** Bytes that name their schema or are no text stay as they are. A typed topic encodes all others. */
+    void setByContent(ByteBuffer content, List<RecordHeader> headers, int maxJsonDepth) {
+        byte[] bytes = new byte[content.remaining()];
+        content.get(content.position(), bytes);
+        if ((bytes.length > 0 && bytes[0] == 0) || part.idIn(headers) != null || !Utf8.isValid(bytes, 0, bytes.length)) {
+            form = Form.BYTES;
+        } else {
+            form = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth) ? Form.JSON : Form.TEXT;
+        }
+    }
+
+    /** What was given, as JSON. */
+    ByteBuffer json(ByteBuffer given) {
+        if (form == Form.JSON || form == Form.ROW) {
+            return given;
+        }
+        JsonOut quoted = new JsonOut(given.remaining() + 2).string(JsonText.string(given));
+        return ByteBuffer.wrap(quoted.array(), 0, quoted.length());
+    }
+
+    /** Whether strings are converted to the types of the schema. */
+    boolean hasCells() {
+        return form == Form.ROW || form == Form.TEXT;
     }
 
     boolean namesSchema() {

@@ -72,7 +72,7 @@ public record ProduceCall(
                 options,
                 producer,
                 List.of(),
-                RequestEncoding.of(context, params, target));
+                RequestEncoding.of(context, params, target, false));
     }
 
     /** The same call, whose records get the trace of the request. */
@@ -84,6 +84,10 @@ public record ProduceCall(
     /** The same call, with the partitions and settings that its topic has now. */
     ProduceCall withTarget(TopicTarget current) {
         return new ProduceCall(request, response, current, partition, options, producer, trace, encoding);
+    }
+
+    ProduceCall withEncoding(RequestEncoding other) {
+        return new ProduceCall(request, response, target, partition, options, producer, trace, other);
     }
 
     /** See {@link BatchCollector}. */

@@ -1,5 +1,7 @@
 package io.jofka.node.records.produce;
 
+import io.jofka.api.batch.Compression;
+import io.jofka.node.records.read.RecordLookup;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
@@ -50,6 +52,8 @@ public final class ProduceRoutes {
     private final StreamProduce lines;
     private final BatchProduce batches;
     private final ProducerCreation producers;
+ private final MetadataImages images;
+ private final RecordLookup lookup;
 
     public ProduceRoutes(
             DataContext context,
@@ -61,6 +65,8 @@ public final class ProduceRoutes {
             StickyPartitions sticky) {
         this.context = context;
         this.topics = topics;
+ this.images = images;
+ this.lookup = new RecordLookup(context, partitions.fetch());
         this.limits = context.limits();
         this.traces = context.traces();
         this.requests = context.admission().requests();
@@ -90,8 +96,8 @@ public final class ProduceRoutes {
         TopicTarget target = topics.find(topic);
         ProduceCall call =
                 withTraceIfEnabled(ProduceCall.of(context, request, response, target, partition, params, true));
-        if (params.flag("dryRun").orElse(false)) {
-            if (!type.equals(MediaTypes.JSON)) {
+        readOriginal(call, params);
+ if (params.flag("dryRun").orElse(false)) { if (!type.equals(MediaTypes.JSON)) {
                 throw ProblemException.at(
                         Fault.INVALID_PARAMETER, "?dryRun", "A dry run requires a body of type application/json.");
             }
@@ -106,6 +112,26 @@ public final class ProduceRoutes {
                 default -> produce(call, json);
             }
         });
+    }
+
+    private void readOriginal(ProduceCall call, Parameters params) {
+        params.text("original")
+                .ifPresent(address -> call.encoding()
+                        .setOriginal(OriginalRecord.read(lookup, images, address, call.target().topic().name())));
+    }
+
+    /** Begins a request that stores a file. It leaves the response to the caller. */
+    public ChunkedProduce chunks(ServerRequest request, ServerResponse response, String topic, Parameters params) {
+        TopicTarget target = topics.find(topic);
+        ProduceCall call = ProduceCall.of(context, request, response, target, -1, params, true)
+                .withEncoding(RequestEncoding.of(context, params, target, true));
+        readOriginal(call, params);
+        String codec = params.choice("compression", "none", "none", "gzip", "snappy", "lz4", "zstd");
+        return new ChunkedProduce(
+                new ChunkedProduce.Services(context, idempotentCopies, appends, sticky),
+                call,
+                topics.settings(target),
+                codec.equals("none") ? target.codec() : Compression.byConfigName(codec).orElseThrow());
     }
 
     private void dryRun(ProduceCall call) {

@@ -1,5 +1,9 @@
 package io.jofka.node.records.produce;
 
+import io.jofka.node.common.Clock;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -58,6 +62,38 @@ public final class RecordFields {
         timestampMs = timeMs;
     }
 
+    /** Says how to encode the key or the value. The schema is {@link RecordEncoder#DEFAULT_SCHEMA} if none is named. */
+    public void setInput(RecordPart part, PartInput.Form form, int schemaId, @Nullable String message) {
+        PartInput input = input(part);
+        input.form = form;
+        input.schemaId = schemaId;
+        input.message = message;
+    }
+
+    PartInput input(RecordPart part) {
+        return part == RecordPart.KEY ? keyInput : valueInput;
+    }
+
+    @Nullable ByteBuffer data(RecordPart part) {
+        return part == RecordPart.KEY ? key : value;
+    }
+
+    void setData(RecordPart part, @Nullable ByteBuffer data) {
+        key = part == RecordPart.KEY ? data : key;
+        value = part == RecordPart.VALUE ? data : value;
+    }
+
+    /** Whether the request has headers for the record, if only an empty list. */
+    boolean namesHeaders() {
+        return headers != null;
+    }
+
+    void setHeaders(List<RecordHeader> all) {
+        headers = new ArrayList<>(all.size());
+        headerBytes = 0;
+        all.forEach(one -> header(one.name(), one.value()));
+    }
+
     /** Throws a problem if the headers exceed a limit. */
     public void addHeader(String name, @Nullable ByteBuffer headerValue, DataLimits limits) {
         header(name, headerValue);
@@ -88,12 +124,29 @@ public final class RecordFields {
         }
     }
 
-    int headerBytes() {
+        /** Throws the problem for which the leader would reject the whole batch of this record. */
+    void checkTopicRules(TopicSettings settings, Clock clock) {
+        if (settings.compact() && key == null) {
+            throw new ProblemException(Fault.INVALID_RECORD, "Records in a compacted topic must have a key.");
+        }
+        if (timestampMs < 0 || settings.logAppendTime()) {
+            return;
+        }
+        long aheadMs = timestampMs - clock.wallMs();
+        if (aheadMs > settings.timestampAfterMaxMs() || -aheadMs > settings.timestampBeforeMaxMs()) {
+            throw new ProblemException(
+                    Fault.INVALID_TIMESTAMP,
+                    "The timestamp " + timestampMs + " is further from the node's time than message.timestamp."
+                            + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic allows.");
+        }
+    }
+
+int headerBytes() {
         return headerBytes;
     }
 
     /** Approximate size of the record in a batch. */
-    int sizeBytes() {
+    public int sizeBytes() {
         return 12 + (key == null ? 0 : key.remaining()) + (value == null ? 0 : value.remaining()) + headerBytes;
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.node.records.produce;
 
+import java.util.List;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -312,11 +313,7 @@ public final class RecordReader {
             }
             return;
         }
-        json.expect('[');
-        if (json.take(']')) {
-            return;
-        }
-        int index = 0;
+        json.expect('['); if (json.take(']')) { into.setHeaders(List.of()); return; } int index = 0;
         do {
             header(json, body, into, location.header(index), errors);
             index++;

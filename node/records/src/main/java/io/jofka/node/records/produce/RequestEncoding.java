@@ -1,7 +1,6 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.json.JsonText;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.idempotency.IdempotencyKey;
@@ -11,7 +10,6 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -38,26 +36,31 @@ public final class RequestEncoding implements AutoCloseable {
     private final TopicSchemas schemas;
     private final boolean coerce;
     private final Map<RecordPart, VersionPin> pins;
-    private SchemaChoices choices;
+    private final boolean usesSubjects;
+ private @Nullable OriginalRecord original;
+ private SchemaChoices choices;
     private long addedBytes;
     private boolean hasRejected;
 
     public RequestEncoding(DataContext context) {
-        this(context, false, Map.of());
+        this(context, context.schemas(), false, Map.of(), false); }
+
+    /** For records that are encoded already. */
+    static RequestEncoding none(DataContext context) {
+        return new RequestEncoding(context, TopicSchemas.NONE, false, Map.of(), false);
     }
 
     /** With the parameters of a produce request. Throws a problem if they name a version for a part without a schema. */
-    static RequestEncoding of(DataContext context, Parameters params, TopicTarget target) {
-        boolean coerce = params.flag("coerce").orElse(false);
-        if (!params.has("keyVersion") && !params.has("valueVersion")) {
-            return new RequestEncoding(context, coerce, Map.of());
-        }
+    static RequestEncoding of(DataContext context, Parameters params, TopicTarget target, boolean encodesByDefault) {
+boolean coerce = params.flag("coerce").orElse(false);
+boolean usesSubjects = params.flag("encode").orElse(encodesByDefault || params.has("original"));
+if (!params.has("keyVersion") && !params.has("valueVersion")) { return new RequestEncoding(context, context.schemas(), coerce, Map.of(), usesSubjects); }
         Map<RecordPart, VersionPin> pins = new EnumMap<>(RecordPart.class);
         for (RecordPart part : RecordPart.values()) {
             String name = part.text() + "Version";
             String config = "schema." + part.text();
             params.text(name).ifPresent(text -> pins.put(part, VersionPin.ofParameter(name, text)));
-            if (!pins.getOrDefault(part, VersionPin.AUTO).isAuto()
+            if (!usesSubjects && !pins.getOrDefault(part, VersionPin.AUTO).isAuto()
                     && target.topic()
                             .configs()
                             .getOrDefault(config, "off")
@@ -67,25 +70,26 @@ public final class RequestEncoding implements AutoCloseable {
                         name, "'" + name + "' needs a typed topic, but " + config + " is off.");
             }
         }
-        return new RequestEncoding(context, coerce, pins);
-    }
+        return new RequestEncoding(context, context.schemas(), coerce, pins, usesSubjects); }
 
-    private RequestEncoding(DataContext context, boolean coerce, Map<RecordPart, VersionPin> pins) {
+    private RequestEncoding(DataContext context, TopicSchemas schemas, boolean coerce, Map<RecordPart, VersionPin> pins, boolean usesSubjects) {
         this.pins = pins;
-        this.choices = new SchemaChoices(pins);
+        this.usesSubjects = usesSubjects;
+        this.choices = new SchemaChoices(pins, usesSubjects);
         this.context = context;
-        this.schemas = context.schemas();
+        this.schemas = schemas;
         this.coerce = coerce;
     }
 
-    public ForTopic of(TopicTarget target) {
-        return new ForTopic(target.topic().name(), true);
+    /** Makes all records edits of this one. */
+    void setOriginal(OriginalRecord record) {
+        original = record;
     }
 
+    public ForTopic of(TopicTarget target) { return new ForTopic(target, true); }
+
     /** For one batch of a stream, which limits its memory itself and follows changes of the schemas. */
-    RecordEncoding ofNextBatch(TopicTarget target) {
-        choices = new SchemaChoices(pins);
-        return new ForTopic(target.topic().name(), false);
+    ForTopic ofNextBatch(TopicTarget target) { choices = new SchemaChoices(pins, usesSubjects); return new ForTopic(target, false);
     }
 
     /** See {@link SchemaChoices#text}. */
@@ -157,15 +161,14 @@ public final class RequestEncoding implements AutoCloseable {
 
     /** Creates no encoder for a topic without schemas. */
     public final class ForTopic implements RecordEncoding {
-        private final String topic;
+        private final TopicTarget target;
         private final boolean isCharged;
         private final boolean mayBeTyped;
         private final Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
 
-        private ForTopic(String topic, boolean isCharged) {
-            this.topic = topic;
+        private ForTopic(TopicTarget target, boolean isCharged) { this.target = target;
             this.isCharged = isCharged;
-            this.mayBeTyped = choices.isRetry() || schemas.isTyped(topic);
+            this.mayBeTyped = choices.isRetry() || usesSubjects || schemas.isTyped(target.topic().name());
         }
 
         /** See {@link RecordEncoder#hasChangedSince}. */
@@ -173,12 +176,11 @@ public final class RequestEncoding implements AutoCloseable {
             return encoders.getOrDefault(part, RecordEncoder.NONE).hasChangedSince(index);
         }
 
-        private RecordEncoder encoder(RecordPart part) {
+        RecordEncoder encoder(RecordPart part) {
             RecordEncoder known = encoders.get(part);
             if (known == null) {
                 CallerAccess caller = CallerAccess.current();
-                known = schemas.encoder(
-                        topic,
+                known = schemas.encoder(target.topic().name(),
                         part,
                         name -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, name),
                         choices);
@@ -194,7 +196,10 @@ public final class RequestEncoding implements AutoCloseable {
 
         @Override
         public boolean apply(RecordFields record, RecordLocation location, RecordErrors errors) {
-            if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
+            if (original != null) {
+ original.applyTo(record, target, this::encoder);
+}
+ if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
                 return true;
             }
             int before = errors.count();
@@ -233,14 +238,9 @@ public final class RequestEncoding implements AutoCloseable {
                 encoder.check(given, idHeader);
                 return given;
             }
-            ByteBuffer json = given;
-            if (input.form != PartInput.Form.JSON) {
-                JsonOut quoted = new JsonOut(given.remaining() + 2).string(JsonText.string(given));
-                json = ByteBuffer.wrap(quoted.array(), 0, quoted.length());
-            }
-            RecordEncoder.Encoded encoded = encoder.encode(
-                    json, input.schemaId, input.message, coerce || input.form == PartInput.Form.TEXT, idHeader);
-            if (encoded.idHeader() != null) {
+            ByteBuffer json = input.json(given);
+RecordEncoder.Encoded encoded = encoder.encode(json, input.schemaId, input.message, coerce || input.hasCells(), idHeader);
+ if (encoded.idHeader() != null) {
                 record.replaceHeader(input.part.idHeader(), encoded.idHeader());
             }
             if (isCharged && encoded.data().remaining() > json.remaining()) {

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** An open transaction hides all later records of its partition, also those that other producers have committed. Thread-safe. */
-record OpenTransactions(Clock clock, FetchService log, OffsetService offsets) {
+public record OpenTransactions(Clock clock, FetchService log, OffsetService offsets) {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Waits until no transaction hides a record that the topic has now. Throws a problem if one stays open. */
-    void awaitEnd(TopicImage topic) {
+    public void awaitEnd(TopicImage topic) {
         List<Position> hidden = new ArrayList<>();
         for (int number = 0; number < topic.partitions().size(); number++) {
             TopicPartition partition = new TopicPartition(topic.id(), number);

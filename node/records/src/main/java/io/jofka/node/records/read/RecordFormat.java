@@ -11,14 +11,19 @@ import io.jofka.node.rest.data.schema.VersionPin;
  * @param view how data that has a schema is shown
  * @param maxValueBytes longer values are truncated to a preview and marked; -1 for no limit
  * @param oneLine whether JSON values are written without line breaks, for NDJSON and event streams
+ * @param withOrigin whether a dead letter says where it came from
  */
-public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
+public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine, boolean withOrigin) {
+    public RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
+        this(key, value, view, maxValueBytes, oneLine, false);
+    }
+
 
     /** Representations of bytes. */
     public enum Style {
-        /** Objects, arrays and data with a schema of the topic as JSON, other text as a string. */
+        /** Objects, arrays and data with a known schema as JSON, other text as a string. */
         AUTO,
-        /** Like {@link #AUTO}, but decodes data with any schema. */
+        /** Like {@link #AUTO}, but takes all data that begins like a schema id for one, and says why it does not decode. */
         SCHEMA,
         /** Any valid JSON value as JSON. */
         JSON,
@@ -35,8 +40,7 @@ public record RecordFormat(Style key, Style value, JsonView view, int maxValueBy
                         .as(params.text("readerVersion")
                                 .map(text -> VersionPin.ofParameter("readerVersion", text))
                                 .orElse(VersionPin.AUTO)),
-                params.integer("maxValueBytes", 0, Integer.MAX_VALUE, -1),
-                oneLine);
+                params.integer("maxValueBytes", 0, Integer.MAX_VALUE, -1), oneLine, params.flag("origin").orElse(false));
     }
 
     private static Style style(Parameters params, String name, String absent) {

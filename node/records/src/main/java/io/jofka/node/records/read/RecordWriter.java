@@ -1,5 +1,6 @@
 package io.jofka.node.records.read;
 
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.Utf8;
@@ -164,9 +165,14 @@ public final class RecordWriter {
             value(value, format.value());
         }
         if (!record.headers().isEmpty()) {
-            headers(record.headers());
-        }
-        return out;
+            if (format.withOrigin()) {
+                DeadLetterOrigin.of(record.headers()).ifPresent(this::origin);
+            }
+            headers(record.headers()); } return out; }
+
+    private void origin(DeadLetterOrigin origin) {
+        out.ascii(",\"origin\":{\"topic\":").string(origin.topic());
+        out.ascii(",\"error\":").string(origin.error()).raw('}');
     }
 
     /** Writes a placeholder for corrupt records. */

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 public interface Searches {
     Set<String> PARAMETERS = Set.of(
             "keyEquals",
-            "headerEquals",
+            "headerEquals", "deadLetterOf",
             "valueContains",
             "contains",
             "jsonPointer",

@@ -40,7 +40,7 @@ record TopicRead(
         RecordFormat format = RecordFormat.of(params, !type.equals(MediaTypes.JSON));
         long maxRecords = params.has("maxRecords") ? options.maxRecords() : -1;
         if (type.equals(MediaTypes.TEXT)) {
-            ValueStream.check(params);
+            ValueLines.check(params);
         }
         AdmissionLimit limit = type.equals(MediaTypes.JSON)
                 ? context.admission().reads(options.waitMs())
@@ -50,7 +50,10 @@ record TopicRead(
             switch (type) {
                 case MediaTypes.SSE -> tails.send(request, response, reading, options, format);
                 case MediaTypes.NDJSON -> streams.send(request, response, reading, options, format, maxRecords);
-                case MediaTypes.TEXT -> new ValueStream(context, response, format).send(reading, options, maxRecords);
+                case MediaTypes.TEXT -> {
+CompleteStream lines = new CompleteStream(context, response, new ValueLines(context, topic.name(), format));
+lines.send(() -> lines.copy(reading, options, maxRecords < 0 ? Long.MAX_VALUE : maxRecords, false));
+}
                 default -> pages.send(request, response, reading, options, format, false);
             }
         } finally {

@@ -1,5 +1,6 @@
 package io.jofka.node.records.search;
 
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
@@ -57,8 +58,8 @@ final class Filters implements RecordFilter {
         params.text("keyEquals").ifPresent(key -> all.add(keyEquals(context, key)));
         params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
 
-        params.text("jsonPointer")
-                .ifPresent(pointer -> all.add(jsonEquals(
+        params.text("deadLetterOf").ifPresent(origin -> all.add(deadLetterOf(origin)));
+ params.text("jsonPointer").ifPresent(pointer -> all.add(jsonEquals(
                         path(context, pointer),
                         new ExpectedValue(params.text("equals").orElseThrow()))));
         params.text("contains", MAX_TEXT).ifPresent(text -> all.add(contains(new CaseInsensitiveText(text))));
@@ -116,6 +117,12 @@ final class Filters implements RecordFilter {
                 record.hasHeader(name) && record.record().headers().contains(wanted);
     }
 
+    private static RecordFilter deadLetterOf(String topic) {
+        return (_, at) -> DeadLetterOrigin.of(at.record().headers())
+                .filter(origin -> origin.topic().equals(topic))
+                .isPresent();
+    }
+
     /** Searches for the text as given and in its composed (NFC) and decomposed (NFD) forms. */
     private RecordFilter valueContains(String wanted) {
         return Stream.of(wanted, TextValues.toNfc(wanted), Normalizer.normalize(wanted, Normalizer.Form.NFD))
@@ -133,16 +140,13 @@ final class Filters implements RecordFilter {
         boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
         return (partition, record) -> {
             try {
-                ByteBuffer decoded = decode(RecordPart.VALUE, record);
-                if (decoded == null) {
-                    return stored.accepts(partition, record)
+                ByteBuffer decoded = decodeText(RecordPart.VALUE, record, JsonView.PLAIN); if (decoded == null) { return stored.accepts(partition, record)
                             || (stored.hasEscapes(record)
-                                    && TextValues.expandLiterals(storedValue(record))
-                                            .contains(wanted));
+                                    && TextValues.matchesExpanded(storedValue(record), found -> found.contains(wanted)));
                 }
                 return Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0
                         || ((hasDigit || Swar.hasBackslash(decoded.array(), decoded.position(), decoded.limit()))
-                                && TextValues.expandLiterals(decoded).contains(wanted));
+                                && TextValues.matchesExpanded(decoded, found -> found.contains(wanted)));
             } catch (Failure undecodable) {
                 if (stored.accepts(partition, record)) {
                     return true;
@@ -167,7 +171,7 @@ final class Filters implements RecordFilter {
             for (RecordPart part : RecordPart.values()) {
                 ByteBuffer decoded = null;
                 try {
-                    decoded = decode(part, at, format.view());
+                    decoded = decodeText(part, at, format.view());
                 } catch (Failure failure) {
                     undecodable = failure;
                 }
@@ -236,6 +240,16 @@ final class Filters implements RecordFilter {
         }
         json.length(0);
         budget.acquireSlot();
+    }
+
+    /** For a search for text, which must not take encoded bytes for the whole truth. */
+    private @Nullable ByteBuffer decodeText(RecordPart part, BatchReader.Records record, JsonView view) {
+        ByteBuffer decoded = decode(part, record, view);
+        if (decoded == null && mayHaveSchema(part, record) && decoder.hasSkippedId()) {
+            throw new Failure("The " + part.text()
+                    + " seems to begin with a schema id, but was not decoded. The schema may be unknown or hidden; format=schema shows why.");
+        }
+        return decoded;
     }
 
     private @Nullable ByteBuffer decode(RecordPart part, BatchReader.Records record) {

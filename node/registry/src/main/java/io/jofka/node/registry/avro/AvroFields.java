@@ -1,5 +1,8 @@
 package io.jofka.node.registry.avro;
 
+import io.jofka.node.rest.data.schema.Columns;
+import java.util.HashMap;
+import java.util.Map;
 import io.jofka.node.registry.format.SchemaFields;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,6 +74,31 @@ final class AvroFields {
                 record(type, path + ".");
                 yield SchemaFields.OBJECT;
             }
+        };
+    }
+
+    static Columns columns(AvroType record) {
+        Map<String, Columns.Type> types = new HashMap<>();
+        for (int i = 0; i < record.children.length; i++) {
+            types.put(
+                    record.names.get(i),
+                    record.children[i].branches().stream()
+                            .filter(branch -> branch.kind != Schema.Type.NULL)
+                            .map(AvroFields::columnType)
+                            .reduce(Columns.Type::or)
+                            .orElse(Columns.Type.OTHER));
+        }
+        return new Columns(types, false);
+    }
+
+    private static Columns.Type columnType(AvroType type) {
+        if (type.logical instanceof AvroTime time) {
+            return Columns.Type.valueOf(time.form().name());
+        }
+        return switch (type.kind) {
+            case BOOLEAN -> Columns.Type.BOOLEAN;
+            case INT, LONG, FLOAT, DOUBLE -> Columns.Type.NUMBER;
+            default -> type.logical instanceof AvroDecimal ? Columns.Type.NUMBER : Columns.Type.OTHER;
         };
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.avro;
 
+import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.JsonFault;
@@ -140,6 +141,14 @@ public final class AvroSchema implements ParsedSchema {
                         }),
                         field.defaultData() == null,
                         field.type().branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL)));
+    }
+
+    @Override
+    public Columns columns(@Nullable String message) {
+        return root.branches().stream()
+                .filter(type -> type.kind == Schema.Type.RECORD && (message == null || type.name().equals(message)))
+                .map(AvroFields::columns)
+                .reduce(Columns.NONE, Columns::or);
     }
 
     @Override

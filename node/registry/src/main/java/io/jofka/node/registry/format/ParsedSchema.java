@@ -1,5 +1,6 @@
 package io.jofka.node.registry.format;
 
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
@@ -91,6 +92,9 @@ public interface ParsedSchema {
     default Optional<SchemaFields> fields(String recordName, Set<String> known) {
         return Optional.empty();
     }
+
+    /** The fields that a row of a table can fill; see {@link #fromJson} for the message. */
+    Columns columns(@Nullable String message);
 
     record Property(Optional<String> defaultJson, boolean isRequired, boolean isNullable) {}
 

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.jsonschema;
 
+import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -118,12 +119,8 @@ final class CsvCoercion {
     private Column column(String name, StepBudget steps) {
         Column column = columns.get(name);
         if (column == null) {
-            // Alternatives that say nothing about the property do not make it a string.
-            List<Shape> shapes = objects.stream()
-                    .map(object -> object.property(name, steps))
-                    .filter(schemas -> !schemas.isEmpty())
-                    .flatMap(schemas -> Shape.of(schemas, steps).stream())
-                    .toList();
+            
+            List<Shape> shapes = shapesOf(name, steps);
             if (shapes.isEmpty()) {
                 rejectOtherCase(name, steps);
             }
@@ -143,6 +140,41 @@ final class CsvCoercion {
             }
         }
         return column;
+    }
+
+    /** Alternatives that say nothing about the property do not make it a string. */
+    private List<Shape> shapesOf(String name, StepBudget steps) {
+        return objects.stream()
+                .map(object -> object.property(name, steps))
+                .filter(schemas -> !schemas.isEmpty())
+                .flatMap(schemas -> Shape.of(schemas, steps).stream())
+                .toList();
+    }
+
+    Columns columns(StepBudget steps) {
+        return new Columns(
+                objects.stream()
+                        .flatMap(object -> object.declared(steps).stream())
+                        .distinct()
+                        .collect(Collectors.toMap(name -> name, name -> type(shapesOf(name, steps)))),
+                true);
+    }
+
+    private static Columns.Type type(List<Shape> shapes) {
+        Set<String> formats = timeFormats(shapes);
+        return shapes.stream()
+                .filter(shape -> shape.kind() != Shape.Kind.NULL)
+                .map(shape -> switch (shape.kind()) {
+                    case INTEGER, NUMBER -> Columns.Type.NUMBER;
+                    case BOOLEAN -> Columns.Type.BOOLEAN;
+                    case STRING ->
+                        formats.size() != 1
+                                ? Columns.Type.OTHER
+                                : formats.contains("date") ? Columns.Type.DATE : Columns.Type.TIMESTAMP;
+                    default -> Columns.Type.OTHER;
+                })
+                .reduce(Columns.Type::or)
+                .orElse(Columns.Type.OTHER);
     }
 
     /** An open schema would store the column as unchecked text beside the property that was meant. */

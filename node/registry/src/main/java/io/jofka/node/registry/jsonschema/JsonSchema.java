@@ -1,5 +1,6 @@
 package io.jofka.node.registry.jsonschema;
 
+import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -362,12 +363,22 @@ public final class JsonSchema implements ParsedSchema {
         byte[] data = compact(json, start, to);
         if (coerce) {
             StepBudget steps = new StepBudget(STEPS_FOR_COLUMNS);
-            CsvCoercion known = Objects.requireNonNullElseGet(cells, () -> new CsvCoercion(graph.root(), steps));
-            cells = known;
-            data = known.coerce(data, steps);
+            data = cells(steps).coerce(data, steps);
         }
         check(data, 0, data.length);
         return data;
+    }
+
+    private CsvCoercion cells(StepBudget steps) {
+        CsvCoercion known = Objects.requireNonNullElseGet(cells, () -> new CsvCoercion(graph.root(), steps));
+        cells = known;
+        return known;
+    }
+
+    @Override
+    public Columns columns(@Nullable String message) {
+        StepBudget steps = new StepBudget(STEPS_FOR_COLUMNS);
+        return cells(steps).columns(steps);
     }
 
     @Override

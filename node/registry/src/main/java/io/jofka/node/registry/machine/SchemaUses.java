@@ -1,11 +1,11 @@
 package io.jofka.node.registry.machine;
 
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.RetiredId;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the schemas of a registry that records name, such as those of dead letters and copies. Thread-safe. */
 public final class SchemaUses {
-    private static final String ORIGIN_HEADER = "__dlq.errors.topic";
+    
 
     private final RegistryState registry;
     private final Map<Integer, RetiredId> retired = new HashMap<>();
@@ -66,8 +66,7 @@ public final class SchemaUses {
                 usedRetired.put(id, retired.get(id));
             } else if (registry.hasSchema(id)) {
                 Set<String> subjects = origins.computeIfAbsent(id, _ -> new TreeSet<>());
-                header(record, ORIGIN_HEADER)
-                        .map(topic -> StandardCharsets.UTF_8.decode(topic.duplicate()) + "-" + part)
+                DeadLetterOrigin.of(record.headers()).map(origin -> origin.topic() + "-" + part)
                         .filter(subject ->
                                 registry.versionsWith(subject, id).findAny().isPresent())
                         .ifPresent(subjects::add);

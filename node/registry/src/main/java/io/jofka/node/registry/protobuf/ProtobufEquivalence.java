@@ -1,5 +1,6 @@
 package io.jofka.node.registry.protobuf;
 
+import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -19,18 +20,20 @@ final class ProtobufEquivalence {
     private final Set<Pair> seen = new HashSet<>();
     private final Deque<Pair> pending = new ArrayDeque<>();
 
+    /** Of the fields that have become optional. Only the newer version stores a zero that is given. */
+    private boolean lacksOptionalField;
+
+    private boolean givesOptionalField;
+
     boolean isEquivalent(MessageType older, MessageType newer, JsonOutline value) {
         pending.add(new Pair(older, newer, value));
         while (!pending.isEmpty()) {
             Pair next = pending.remove();
             if (seen.add(next) && !hasSameFields(next.older(), next.newer(), next.value())) {
-                return false;
-            }
-        }
-        return true;
-    }
+                return false; } }
+ return givesOptionalField || !lacksOptionalField; }
 
-    private boolean hasSameFields(MessageType older, MessageType newer, JsonOutline value) {
+ private boolean hasSameFields(MessageType older, MessageType newer, JsonOutline value) {
         for (Field before : older.fields) {
             for (String name : List.of(before.name, before.descriptor.getJsonName())) {
                 Field after = newer.field(name);
@@ -40,8 +43,11 @@ final class ProtobufEquivalence {
             }
             // a renamed field is given in no JSON that both accept, but readers find it by its number
             Field renamed = newer.field(before.number);
-            if (renamed != null && !isSame(before, renamed, Optional.empty())) {
-                return false;
+            if (renamed != null && !isSame(before, renamed, Optional.empty())) { return false; }
+            if (renamed != null && renamed.presence && !before.presence) {
+                boolean isGiven = Stream.of(before.name, before.descriptor.getJsonName()).anyMatch(value.knownMembers()::containsKey);
+                givesOptionalField |= isGiven;
+                lacksOptionalField |= !isGiven;
             }
         }
         return older.name().equals(newer.name());
@@ -52,7 +58,7 @@ final class ProtobufEquivalence {
         if ((given.isPresent() && before.number != after.number)
                 || before.type != after.type
                 || before.repeated != after.repeated
-                || before.presence != after.presence) {
+                || (before.presence && !after.presence)) {
             return false;
         } else if (before.message != null) {
             given.ifPresent(value -> pending.add(

@@ -1,5 +1,8 @@
 package io.jofka.node.registry.protobuf;
 
+import java.util.stream.Collectors;
+import io.jofka.node.rest.data.schema.Columns;
+import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.protobuf.MessageType.Field;
@@ -22,6 +25,26 @@ final class ProtobufFields {
         ProtobufFields all = new ProtobufFields(known);
         all.message(message, "");
         return all.fields;
+    }
+
+    static Columns columns(MessageType message) {
+        return new Columns(
+                Stream.of(message.fields).collect(Collectors.toMap(field -> field.name, ProtobufFields::columnType)),
+                false);
+    }
+
+    private static Columns.Type columnType(Field field) {
+        return field.repeated ? Columns.Type.OTHER : switch (field.type.getJavaType()) {
+            case BOOLEAN -> Columns.Type.BOOLEAN;
+            case INT, LONG, FLOAT, DOUBLE -> Columns.Type.NUMBER;
+            case STRING, BYTE_STRING, ENUM -> Columns.Type.OTHER;
+            case MESSAGE ->
+                switch (field.messageType().shape) {
+                    case TIMESTAMP -> Columns.Type.TIMESTAMP;
+                    case ONLY_FIELD -> columnType(field.messageType().fields[0]);
+                    default -> Columns.Type.OTHER;
+                };
+        };
     }
 
     /** Whether the client knows the field only by its JSON name. */

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.protobuf;
 
+import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -89,6 +90,11 @@ public final class ProtobufSchema implements ParsedSchema {
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
         var in = new WireReader(data, from);
         new WireToJson(in, to, types, view, out).write(messages.read(in, to));
+    }
+
+    @Override
+    public Columns columns(@Nullable String message) {
+        return ProtobufFields.columns(messages.named(message));
     }
 
     @Override

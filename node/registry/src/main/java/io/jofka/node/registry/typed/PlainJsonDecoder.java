@@ -1,5 +1,6 @@
 package io.jofka.node.registry.typed;
 
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.JsonText;
@@ -13,22 +14,17 @@ import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes for one reader. What it remembers of topics and rights lasts until the metadata changes. Not thread-safe. */
 final class PlainJsonDecoder implements RecordDecoder {
-    /** The header that names the original topic of a dead letter. */
-    private static final String ORIGIN = "__dlq.errors.topic";
-
-    private static final int MAX_TOPIC_NAME = 249;
+    
     private static final int MAX_RIGHTS = 256;
 
     private final SchemaLookup lookup;
@@ -46,6 +42,7 @@ final class PlainJsonDecoder implements RecordDecoder {
 
     private Optional<Boolean> isExact = Optional.empty();
     private long index = -1;
+ private boolean hasSkippedId;
     private Optional<String> message = Optional.empty();
 
     PlainJsonDecoder(SchemaLookup lookup, Predicate<String> mayDescribe) {
@@ -56,32 +53,32 @@ final class PlainJsonDecoder implements RecordDecoder {
     @Override
     public int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out) {
         ByteBuffer data = part == RecordPart.KEY ? record.key() : record.value();
+hasSkippedId = false;
         if (data == null || !wire.read(data, part.idIn(record.headers()))) {
             return data != null && part == RecordPart.VALUE && view.reader().isKnown()
                     ? decodePlain(topic, data, record.headers(), view, out)
                     : NO_SCHEMA;
         }
         int length = out.length();
+        boolean hasSizeOfLong = data.remaining() == Long.BYTES && part.idIn(record.headers()) == null;
         boolean mayBeNumber = part == RecordPart.KEY && data.remaining() == Long.BYTES;
+        boolean isGuess = mayBeNumber;
+        hasSkippedId = !mayBeNumber && (wire.isGuid ? part.idIn(record.headers()) != null : wire.low > 0);
         try {
             SchemaLookup.Subjects subjects = subjects(topic, part);
             boolean isExpected = (anyId || subjects.rule.isTyped()) && !mayBeNumber;
-            TopicSchema schema =
-                    subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
-            if (schema == null || !(schema.belongsToTopic || anyId)) {
-                if (isExpected) {
-                    throw new InvalidValue("Schema " + wire.idText()
-                            + (schema == null
-                                    ? " is unknown."
-                                    : " is not in a subject of this topic. Read it with format=schema."));
-                }
+            TopicSchema schema = subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
+            if (schema == null && isExpected) {
+                throw new InvalidValue("Schema " + wire.idText() + " is unknown.");
+            } else if (schema == null || (hasSizeOfLong && !schema.belongsToTopic && !anyId && !isExpected)) {
                 return NO_SCHEMA;
             }
-            mayBeNumber &= !(schema.belongsToTopic && subjects.rule.isTyped());
+            // bytes that do not fit a foreign schema may only look like an id
+            isGuess = mayBeNumber ? !(schema.belongsToTopic && subjects.rule.isTyped()) : !(schema.belongsToTopic || isExpected);
             return write(schema, data, part == RecordPart.KEY ? view.as(VersionPin.AUTO) : view, out);
         } catch (InvalidValue invalid) {
             out.length(length);
-            if (mayBeNumber) {
+            if (isGuess) {
                 return NO_SCHEMA;
             }
             throw invalid;
@@ -90,15 +87,14 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
     }
 
+    @Override
+    public boolean hasSkippedId() {
+        return hasSkippedId;
+    }
+
     /** Completes JSON from before its topic, or the original topic of a dead letter, became typed. */
     private int decodePlain(String topic, ByteBuffer data, List<RecordHeader> headers, JsonView view, JsonOut out) {
-        String origin = headers.stream()
-                .filter(header -> header.name().equals(ORIGIN))
-                .flatMap(header -> Stream.ofNullable(header.value()))
-                .filter(name -> name.remaining() <= MAX_TOPIC_NAME)
-                .map(name -> StandardCharsets.UTF_8.decode(name.duplicate()).toString())
-                .findFirst()
-                .orElse(topic);
+        String origin = DeadLetterOrigin.of(headers).map(DeadLetterOrigin::topic).orElse(topic);
         TopicRule rule = subjects(origin, RecordPart.VALUE).rule;
         byte[] json = new byte[data.remaining()];
         data.get(data.position(), json);
@@ -142,20 +138,15 @@ final class PlainJsonDecoder implements RecordDecoder {
 
     private @Nullable TopicSchema find(
             SchemaLookup.Subjects subjects, LogRecord record, boolean anyId, boolean mayBeNumber) {
-        TopicSchema schema = subjects.isUnused && !anyId ? null : subjects.find(wire);
+        TopicSchema schema = subjects.find(wire);
         if (schema != null && (schema.belongsToTopic || anyId)) {
             return schema;
         }
-        for (RecordHeader header : record.headers()) {
-            ByteBuffer name = header.name().equals(ORIGIN) ? header.value() : null;
-            if (name != null && name.remaining() <= MAX_TOPIC_NAME) {
-                String origin = StandardCharsets.UTF_8.decode(name.duplicate()).toString();
-                TopicSchema original = lookup.subjects(lookup.rule(origin, subjects.rule.part()))
-                        .find(wire);
-                if (original != null && original.belongsToTopic) {
-                    return original;
-                }
-            }
+        Optional<TopicSchema> original = DeadLetterOrigin.of(record.headers())
+                .map(origin -> lookup.subjects(lookup.rule(origin.topic(), subjects.rule.part())).find(wire))
+                .filter(found -> found.belongsToTopic);
+        if (original.isPresent()) {
+            return original.get();
         }
         boolean isLikely = subjects.rule.isTyped()
                 || subjects.newest.isPresent()

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.typed;
 
+import io.jofka.node.rest.data.schema.Columns;
 import com.google.common.base.Strings;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
@@ -55,10 +56,15 @@ final class PlainJsonEncoder implements RecordEncoder {
         this.mayDescribe = mayDescribe;
         this.choices = choices;
         this.check = new PartCheck(lookup, rule, () -> choices.catchUp(lookup::catchUp));
-        this.isTyped = choices.isRetry() ? choices.get(choiceName()).isPresent() : rule.isTyped();
+        this.isTyped = choices.isRetry() ? choices.get(choiceName()).isPresent() : rule.isTyped() || (choices.usesSubjects() && hasSubject());
         if (isTyped) {
             choices.put(choiceName(), DEFAULT_SCHEMA);
         }
+    }
+
+    private boolean hasSubject() {
+        var _ = choices.catchUp(lookup::catchUp);
+        return lookup.subjects(rule).newest.isPresent();
     }
 
     private String choiceName() {
@@ -72,6 +78,44 @@ final class PlainJsonEncoder implements RecordEncoder {
     @Override
     public boolean isTyped() {
         return isTyped;
+    }
+
+    @Override
+    public boolean isRequired() {
+        return rule.isTyped();
+    }
+
+    @Override
+    public Optional<Encoded> tryEncode(
+            ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
+        try {
+            return Optional.of(encodeAndCheck(json, schemaId, message, coerce, idHeader));
+        } catch (InvalidValue doesNotFit) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Columns columns(int schemaId, @Nullable String message) {
+        return candidates(schemaId, message).stream()
+                .map(candidate -> readable(candidate.id()).parsed().columns(candidate.message()))
+                .reduce(Columns.NONE, Columns::or);
+    }
+
+    @Override
+    public List<String> messages(int schemaId) {
+        TopicSchema preferred = readable(candidates(schemaId, null).getFirst().id());
+        return preferred.type == SchemaType.PROTOBUF ? preferred.parsed().recordNames() : List.of();
+    }
+
+    private List<VersionSelection.Candidate> candidates(int schemaId, @Nullable String message) {
+        return schemaId != DEFAULT_SCHEMA
+                ? List.of(new VersionSelection.Candidate(schemaId, message))
+                : byMessage.computeIfAbsent(Strings.nullToEmpty(message), this::newSelectionState).rule().candidates();
+    }
+
+    private TopicSchema readable(int id) {
+        return permitted.computeIfAbsent(id, this::requireReadable);
     }
 
     @Override
@@ -99,7 +143,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                         .latest(rule.subject())
                         .orElseThrow(() -> SchemaLookup.metadataBehind("subject '" + rule.subject() + "'"))
                         .id();
-                targets = targets(permitted.computeIfAbsent(newest, this::requireReadable), fields);
+                targets = targets(readable(newest), fields);
             }
         } catch (InvalidValue invalid) {
             throw reportRejection(invalid);
@@ -124,7 +168,7 @@ final class PlainJsonEncoder implements RecordEncoder {
      */
     private FieldRules nullRules(int id, ClassFields fields, boolean omitsForbidden) {
         ParsedSchema schema =
-                permitted.computeIfAbsent(id, this::requireReadable).parsed();
+                readable(id).parsed();
         Map<String, Integer> mapDepths = new HashMap<>();
         Map<String, String> nulls = new HashMap<>();
         fields.types()
@@ -177,7 +221,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     /** Tries to write each value also under its aliases, then without them, since an alias may have another type. */
     private Stream<Target> jsonTargets(int id, ClassFields fields) {
         ParsedSchema schema =
-                permitted.computeIfAbsent(id, this::requireReadable).parsed();
+                readable(id).parsed();
         Map<String, String> copies = fields.aliasesIf(
                 (alias, _) -> schema.property(alias, new HashMap<>()).isPresent());
         return Stream.of(copies, Map.<String, String>of())
@@ -194,7 +238,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                 .toList();
         return newestFirst.stream()
                 .takeWhile(id -> {
-                    TopicSchema older = permitted.computeIfAbsent(id, this::requireReadable);
+                    TopicSchema older = readable(id);
                     return older.type == SchemaType.JSON
                             && declared.stream()
                                     .allMatch(path -> older.parsed()
@@ -220,7 +264,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         } else {
             int id = schemaId == DEFAULT_SCHEMA ? check.schema(idHeader).id : schemaId;
             encoded = withHeader(
-                    permitted.computeIfAbsent(id, this::requireReadable), data(json, id, message, coerce), idHeader);
+                    readable(id), data(json, id, message, coerce), idHeader);
         }
         checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
         return encoded;
@@ -250,7 +294,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     }
 
     private byte[] data(ByteBuffer json, int id, @Nullable String message, boolean coerce) {
-        TopicSchema schema = permitted.computeIfAbsent(id, this::requireReadable);
+        TopicSchema schema = readable(id);
         if (message != null
                 && schema.type != SchemaType.PROTOBUF
                 && !schema.parsed().recordNames().contains(message)) {
@@ -271,7 +315,7 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     /** Only the leader can decide on a retry, which may be stored already. */
     private void checkUnlessRetry(ByteBuffer data, @Nullable ByteBuffer idHeader, boolean isEncodedHere) {
-        if (isTyped && !choices.isRetry()) {
+        if (rule.isTyped() && !choices.isRetry()) {
             check.check(data, idHeader, isEncodedHere);
         }
     }

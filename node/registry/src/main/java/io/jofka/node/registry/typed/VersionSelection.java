@@ -111,7 +111,11 @@ final class VersionSelection {
                         catalog, part, List.copyOf(part == RecordPart.KEY ? current : current.reversed()), versions));
     }
 
-    /** Throws the error of the newest version if none accepts the JSON. */
+    List<Candidate> candidates() {
+ return candidates;
+ }
+
+/** Throws the error of the newest version if none accepts the JSON. */
     Result select(ByteBuffer json, Encoder encoder, boolean coerce) {
         int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
         BitSet skipped = coerce ? lackingColumns(json) : NONE;

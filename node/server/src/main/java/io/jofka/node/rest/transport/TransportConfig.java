@@ -38,6 +38,6 @@ public record TransportConfig(
         int graceMs) {
     public static TransportConfig defaults() {
         return new TransportConfig(
-                1L << 30, 12_000, 2_000, 16 << 10, 8 << 10, 10_000, 30_000, 1_000, 150_000, 75_000, 1_024, 128, 500);
+                1L << 40, 12_000, 2_000, 16 << 10, 8 << 10, 10_000, 30_000, 1_000, 150_000, 75_000, 1_024, 128, 500);
     }
 }

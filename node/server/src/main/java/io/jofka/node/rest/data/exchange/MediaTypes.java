@@ -15,6 +15,7 @@ public final class MediaTypes {
     public static final String JSON = "application/json";
     public static final String NDJSON = "application/x-ndjson";
     public static final String TEXT = "text/plain";
+    public static final String CSV = "text/csv";
     public static final String SSE = SseEncoder.MEDIA_TYPE;
     public static final String BATCHES = "application/vnd.jofka.record-batches";
     public static final String PARTITION_BATCHES = "application/vnd.jofka.partition-batches";

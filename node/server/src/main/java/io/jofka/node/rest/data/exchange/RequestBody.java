@@ -163,7 +163,7 @@ public final class RequestBody implements AutoCloseable {
     }
 
     /** Reads once and converts read errors into problems. */
-    public static int read(InputStream in, byte[] target, int from, int size, int maxBytes) {
+    public static int read(InputStream in, byte[] target, int from, int size, long maxBytes) {
         try {
             return in.read(target, from, size);
         } catch (BadEncoding bad) {
@@ -182,7 +182,7 @@ public final class RequestBody implements AutoCloseable {
      * Converts an error of the web server while reading the body. The connection must close, because the end of the
      * body can no longer be found.
      */
-    private static RuntimeException rejection(RuntimeException e, int maxBytes) {
+    private static RuntimeException rejection(RuntimeException e, long maxBytes) {
         Status status = switch (e) {
             case RequestException r -> r.status();
             case HttpException h -> h.status();
@@ -197,7 +197,7 @@ public final class RequestBody implements AutoCloseable {
                 : e;
     }
 
-    private static ProblemException tooLarge(int maxBytes) {
+    private static ProblemException tooLarge(long maxBytes) {
         return new ProblemException(
                 Problem.of(Fault.BODY_TOO_LARGE, "The body is larger than the limit of " + maxBytes + " bytes."), true);
     }

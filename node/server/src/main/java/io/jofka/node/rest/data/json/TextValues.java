@@ -1,5 +1,8 @@
 package io.jofka.node.rest.data.json;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -26,6 +29,7 @@ public final class TextValues {
     private static final int DATE_LENGTH = 10;
 
     private static final int MAX_ZEROS = 30;
+    private static final int MAX_NESTED_STRINGS = 8;
 
     /** No character below this one combines with another. */
     private static final char FIRST_COMBINING = '\u0300';
@@ -89,8 +93,22 @@ public final class TextValues {
                 : null;
     }
 
-    /** The same JSON with the escapes of its strings resolved and its exponents written out. Other text stays as it is. */
-    public static String expandLiterals(ByteBuffer data) {
+    /** Whether a condition holds for the JSON with its literals expanded, or for JSON in its strings, as envelopes have it. */
+    public static boolean matchesExpanded(ByteBuffer data, Predicate<String> condition) {
+        return matchesExpanded(data, condition, 0);
+    }
+
+    private static boolean matchesExpanded(ByteBuffer data, Predicate<String> condition, int depth) {
+        List<String> nested = new ArrayList<>(0);
+        return condition.test(expandLiterals(data, nested))
+                || (depth < MAX_NESTED_STRINGS
+                        && nested.stream()
+                                .anyMatch(json -> matchesExpanded(
+                                        ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)), condition, depth + 1)));
+    }
+
+    /** The same JSON with the escapes of its strings resolved and its exponents written out. Other text stays as it is. Notes the strings that have JSON. */
+    private static String expandLiterals(ByteBuffer data, List<String> nested) {
         byte[] bytes = data.array();
         int from = data.arrayOffset() + data.position();
         int to = from + data.remaining();
@@ -110,6 +128,9 @@ public final class TextValues {
             }
             String plain = at > to || at == start + 1 ? null : resolvedToken(bytes, start, at);
             if (plain != null) {
+if (plain.startsWith("\"{") || plain.startsWith("\"[")) {
+nested.add(plain.substring(1, plain.length() - 1));
+}
                 text.append(new String(bytes, copied, start - copied, StandardCharsets.UTF_8))
                         .append(plain);
                 copied = at;

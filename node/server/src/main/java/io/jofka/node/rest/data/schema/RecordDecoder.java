@@ -18,7 +18,7 @@ public interface RecordDecoder {
      * {@link #NO_SCHEMA}, which is quick, or throws. May block to fetch metadata. If that fails, it throws the problem
      * {@code METADATA_BEHIND}, and the reader must not advance past the record.
      *
-     * @param anyId whether to decode also with schemas that are not in the topic's own subjects
+     * @param anyId whether all data that begins like an id must decode, even if it may be a number
      * @throws InvalidValue if the bytes should have been decoded, but cannot be
      */
     int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out);
@@ -30,6 +30,11 @@ public interface RecordDecoder {
         return isNull || decode(topic, part, record, false, view, out) == NO_SCHEMA
                 ? null
                 : ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    /** Whether the data for which {@link #decode} has last returned {@link #NO_SCHEMA} may still have one, since it begins with an id. */
+    default boolean hasSkippedId() {
+        return false;
     }
 
     /** Whether the client's class has all fields of the schema version last used for decoding; empty without either. */

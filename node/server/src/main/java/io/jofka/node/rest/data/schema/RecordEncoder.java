@@ -1,5 +1,7 @@
 package io.jofka.node.rest.data.schema;
 
+import java.util.List;
+import java.util.Optional;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +40,29 @@ public interface RecordEncoder {
         return encode(json, DEFAULT_SCHEMA, null, coerce, null);
     }
 
-    /** Whether the topic requires a schema. */
+    /** Like {@link #encode}, but empty if the JSON does not fit, which counts as no rejection. */
+    default Optional<Encoded> tryEncode(
+            ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
+        return Optional.empty();
+    }
+
+    /** The fields of all versions that {@link #encode} may choose with these arguments. */
+    default Columns columns(int schemaId, @Nullable String message) {
+        return Columns.NONE;
+    }
+
+    /** The Protobuf messages of a schema, or of the version that is preferred, with the default first. */
+    default List<String> messages(int schemaId) {
+        return List.of();
+    }
+
+    /** Whether JSON that names no schema is encoded. */
     default boolean isTyped() {
+        return false;
+    }
+
+    /** Whether the topic rejects data without a schema. */
+    default boolean isRequired() {
         return false;
     }
 

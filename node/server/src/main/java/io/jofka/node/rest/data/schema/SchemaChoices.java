@@ -17,13 +17,22 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaChoices {
     private final Map<String, Integer> choices = new TreeMap<>();
     private final Map<RecordPart, VersionPin> pins;
-    private boolean isRetry;
+    private final boolean usesSubjects;
+ private boolean isRetry;
     private OptionalInt olderSchema = OptionalInt.empty();
     private @Nullable Boolean isCurrent;
 
-    /** @param pins the versions that the request names */
-    public SchemaChoices(Map<RecordPart, VersionPin> pins) {
+    /**
+     * @param pins the versions that the request names
+     * @param usesSubjects whether a topic that has a subject gets encoded data, also if it does not require that
+     */
+    public SchemaChoices(Map<RecordPart, VersionPin> pins, boolean usesSubjects) {
         this.pins = pins;
+        this.usesSubjects = usesSubjects;
+    }
+
+    public boolean usesSubjects() {
+        return usesSubjects;
     }
 
     public Optional<VersionPin> pin(RecordPart part) {
@@ -44,7 +53,7 @@ public final class SchemaChoices {
 
     /** @param text the {@link #text} of the first request */
     public static SchemaChoices ofRetry(String text) {
-        SchemaChoices earlier = new SchemaChoices(Map.of());
+        SchemaChoices earlier = new SchemaChoices(Map.of(), false);
         earlier.isRetry = true;
         text.lines()
                 .map(line -> line.split("=", 2))

@@ -1,0 +1,24 @@
+package io.jofka.api.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.jofka.api.fault.Problem;
+/**
+ * A file that was loaded, or would be.
+ *
+ * @param format as it was given or found
+ * @param columns of a table, or the members of the first JSON value
+ * @param notes what may not be as expected
+ * @param bytes of a part after which more follows: how many of them the node has taken
+ * @param lines the lines in these bytes
+ * @param problem of a part: the fault that follows its stored records
+ */
+public record LoadResult(
+        long records,
+        String format,
+        List<String> columns,
+        List<String> notes,
+        @Nullable List<LoadSample> preview,
+        @Nullable Long bytes,
+        @Nullable Long lines,
+        @Nullable Problem problem) {}

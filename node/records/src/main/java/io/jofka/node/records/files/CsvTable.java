@@ -1,0 +1,164 @@
+package io.jofka.node.records.files;
+
+import java.util.ArrayList;
+import java.io.ByteArrayInputStream;
+import java.util.Collections;
+import java.util.function.Consumer;
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import java.io.SequenceInputStream;
+import java.util.Set;
+import java.io.UncheckedIOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import com.google.common.base.CharMatcher;
+
+/** The header and the rows of a CSV or TSV file. Methods throw {@link InvalidFile}. */
+final class CsvTable {
+    /** A row after the last one, in ISO 8859-1. The parser accepts a quote that is never closed, which would swallow it. */
+    private static final String END = "\u00ef\u00bf\u00bf";
+
+    private static final String QUOTES_ARE_TEXT = " If quotes are text, add ?quotes=false.";
+
+    private final FileText in;
+    private final FileOptions.Table options;
+    private final Consumer<String> notes;
+    private final CsvLayout layout;
+    private final Iterator<CsvRecord> rows;
+    private List<String> names = List.of();
+    private List<String> header = List.of();
+    private long line;
+
+    CsvTable(FileText in, FileOptions.Table options, Consumer<String> notes) {
+        this.in = in;
+        this.options = options;
+        this.notes = notes;
+        layout = CsvLayout.of(in.sample(), options);
+        // one character for each byte, so that an invalid one is reported with its row
+        InputStream end = new ByteArrayInputStream(("\n" + END).getBytes(ISO_8859_1));
+        rows = CsvLayout.reader(layout.delimiter(), options.hasQuotes(), new InputStreamReader(new SequenceInputStream(in, end), ISO_8859_1))
+                .iterator();
+    }
+
+    char delimiter() {
+        return layout.delimiter();
+    }
+
+    /** Empty until the header has been read. */
+    List<String> names() {
+        return names;
+    }
+
+    long line() {
+        return line;
+    }
+
+    /** Reads up to the first row. */
+    void readHeader() throws IOException {
+        if (options.columns() != null) {
+            name(options.columns());
+            return;
+        }
+        List<String> cells = nextCells();
+        if (cells == null) {
+            line = 0;
+            InvalidFile.throwIf(options.headerLine() != null, "The file ends before line " + options.headerLine() + ".");
+            return;
+        }
+        header = cells;
+        name(cells);
+        String columns = Parameters.abbreviate(String.join(", ", names));
+        if (line > 1 && options.headerLine() == null) {
+            notes.accept("The header is in line " + line + ", with the columns " + columns + "; the lines above it are skipped.");
+        } else if (!layout.hasNumbers() && options.headerLine() == null && !names.equals(CsvDump.COLUMNS)) {
+            notes.accept("The first row is taken for the header, with the columns " + columns + ".");
+        }
+    }
+
+    private void name(List<String> cells) {
+        List<String> given = new ArrayList<>(cells.stream().map(CsvTable::strip).toList());
+        while (given.size() > 1 && given.getLast().isEmpty()) {
+            given.removeLast();
+        }
+        Set<String> distinct = new LinkedHashSet<>();
+        for (String cell : given) {
+            String name = cell.isEmpty() ? "column" + (distinct.size() + 1) : cell;
+            InvalidFile.throwIf(!distinct.add(name), "There are two columns named '" + Parameters.abbreviate(name) + "'.");
+        }
+        names = List.copyOf(distinct);
+    }
+
+    /** Also removes the spaces that do not break. */
+    static String strip(String cell) {
+        return CharMatcher.whitespace().trimFrom(cell);
+    }
+
+    /** A cell for each name; null at the end. */
+    @Nullable
+    List<String> nextRow() throws IOException {
+        List<String> cells = nextCells();
+        while (header.equals(cells)) {
+            notes.accept("Rows that repeat the header are skipped.");
+            cells = nextCells();
+        }
+        if (cells == null || cells.size() == names.size()) {
+            return cells;
+        } else if (cells.size() < names.size()) {
+            notes.accept("Some rows have fewer cells than the header; the missing ones are empty.");
+            cells.addAll(Collections.nCopies(names.size() - cells.size(), ""));
+        } else if (!cells.stream().skip(names.size()).allMatch(String::isBlank)) {
+            throw new InvalidFile("The row has " + cells.size() + " cells, but there are " + names.size()
+                    + " columns. A cell that contains the separator needs quotes; ?delimiter and ?headerLine say what the table is.");
+        }
+        return cells.subList(0, names.size());
+    }
+
+    /** Skips blank rows and the lines above the header. */
+    private @Nullable List<String> nextCells() throws IOException {
+        try {
+            while (rows.hasNext()) {
+                CsvRecord row = rows.next();
+                line = row.getStartingLineNumber();
+                in.endRecord();
+                String last = row.getFields().getLast();
+                InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT);
+                if (line >= layout.headerLine() && CsvLayout.extent(row) > 0 && !(row.getFieldCount() == 1 && last.equals(END))) {
+                    return cells(row);
+                }
+            }
+            return null;
+        } catch (CsvParseException e) {
+            line++;
+            if (e.getCause() instanceof InvalidFile || e.getCause() instanceof ProblemException) {
+                throw (RuntimeException) e.getCause();
+            }
+            throw new InvalidFile("The row is not valid CSV; a quote inside quotes is written twice." + QUOTES_ARE_TEXT);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private List<String> cells(CsvRecord row) {
+        List<String> cells = new ArrayList<>(row.getFieldCount());
+        for (String bytes : row.getFields()) {
+            String cell = CharMatcher.ascii().matchesAllOf(bytes) ? bytes : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
+            if (layout.delimiter() == '\t' && cell.contains("\n") && cell.contains("\t")) {
+                notes.accept("A cell in quotes has line breaks and tabs." + QUOTES_ARE_TEXT);
+            }
+            // joined files have byte order marks in the middle
+            cell = cells.isEmpty() ? cell.replace("\ufeff", "") : cell;
+            cells.add(layout.isPadded() ? cell.strip() : cell);
+        }
+        return cells;
+    }
+}

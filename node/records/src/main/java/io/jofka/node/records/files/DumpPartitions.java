@@ -1,0 +1,35 @@
+package io.jofka.node.records.files;
+
+import io.jofka.node.metadata.ClusterImage;
+import java.util.function.Consumer;
+import io.jofka.api.batch.Partitioner;
+import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.records.produce.TopicTarget;
+/**
+ * Chooses the partitions of records that come from a dump. They keep their numbers, unless their topic had another number of
+ * partitions: then keys have to be where producers will put them.
+ */
+record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitions, Consumer<String> notes) {
+    /** Returns -1 if the key chooses. */
+    int of(FileRecord record) {
+        int partition = record.partition();
+        int count = target.partitions();
+        String source = record.sourceTopic();
+        byte[] key = record.key().bytes();
+        if (partition < 0) {
+            return partition;
+        } else if (repartitions || (source != null && hasOtherCount(source))) {
+            return key == null ? partition % count : -1;
+        } else if (partition >= count) {
+            throw new InvalidFile(target.topic().name() + " has no partition " + partition + "; add ?repartition=true to let the keys choose.");
+        } else if (source != null && key != null && record.key().kind() == FileRecord.Kind.STORED && Partitioner.forKey(key, count) != partition) {
+            notes.accept("Records keep their partitions, but producers would put some keys into others; ?repartition=true lets the keys choose.");
+        }
+        return partition;
+    }
+
+    private boolean hasOtherCount(String source) {
+        return image.topic(source).filter(topic -> topic.partitions().size() != target.partitions()).isPresent()
+                && RecordWriter.mayDescribe().test(source);
+    }
+}

@@ -1,0 +1,59 @@
+package io.jofka.node.records.files;
+
+import java.util.function.Consumer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+/** How a file holds its records. */
+enum FileFormat {
+    LINES,
+    CSV,
+    TSV,
+    /** JSON values, or the elements of an array. */
+    VALUES,
+    /** Whole records as JSON. */
+    JSON,
+    WHOLE;
+
+    private static final Pattern SEVERAL_LINES_OF_JSON =
+            Pattern.compile("\\s*(\\[\\s*\\{.*,\\h*\\R\\s*[{\"]|\\[\\h*\\R\\s*[{\"\\[\\d]|(\\[\\h*)?\\{\\h*\\R\\s*\")");
+
+    String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean isTable() {
+        return this == CSV || this == TSV;
+    }
+
+    static boolean isNameOfTable(String name) {
+        return name.toLowerCase(Locale.ROOT).matches(".*\\.[ct]sv(\\.gz)?");
+    }
+
+    /** The format that a file seems to have, from its name and its first bytes. */
+    static FileFormat guess(String name, String start) {
+        String first = start.stripLeading().lines().findFirst().orElse("");
+        if (isNameOfTable(name) || first.equals(String.join(",", CsvDump.COLUMNS))) {
+            return CSV;
+        } else if (first.startsWith("{") && first.contains("\"partition\":") && first.contains("\"offset\":")) {
+            return JSON;
+        }
+        return SEVERAL_LINES_OF_JSON.matcher(start).lookingAt() || first.matches("(\\[\\s*)?\\{\\s*[\"}].*") ? VALUES : LINES;
+    }
+
+    /** The format of a request that names none: lines, unless that would cut JSON to pieces. Notes what else the file may be. */
+    static FileFormat byDefault(String name, String start, Consumer<String> notes) {
+        if (SEVERAL_LINES_OF_JSON.matcher(start).lookingAt()) {
+            notes.accept("It is read as JSON, with one record for each value or element; for a dump of records use ?format=json.");
+            return VALUES;
+        }
+        FileFormat likely = guess(name, start);
+        if (likely == CSV) {
+            notes.accept("Each line is stored as it is, also the header; ?format=csv reads rows.");
+        } else if (likely == JSON) {
+            notes.accept("Each line is stored as a value; ?format=json restores the records of a dump.");
+        } else if (likely == VALUES && start.strip().startsWith("[") && start.strip().lines().count() == 1) {
+            notes.accept("The array is stored as one record; ?format=values stores its elements.");
+        }
+        return LINES;
+    }
+}

@@ -1,0 +1,217 @@
+package io.jofka.node.records.files;
+
+import java.util.ArrayList;
+import io.jofka.node.records.produce.ChunkedProduce;
+import java.util.Collection;
+import io.jofka.node.rest.transport.ConnectionGuard;
+import java.io.EOFException;
+import io.jofka.api.fault.Fault;
+import java.util.HashMap;
+import java.io.IOException;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.records.produce.RecordFields;
+import io.jofka.node.rest.data.schema.RecordPart;
+import io.helidon.webserver.http.ServerRequest;
+import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.zip.ZipException;
+
+/**
+ * One request that loads a file. It reads the file once to check every record, and then again to store them, so that a fault
+ * stores nothing and memory does not grow with the file. Not thread-safe.
+ */
+final class FileLoad {
+    private static final int PREVIEW_RECORDS = 10;
+    private static final int PREVIEW_BYTES = 4 << 10;
+    private static final int MAX_COLUMNS = 1_000;
+
+    /** How often a check looks whether anybody still waits for it. */
+    private static final int RECORDS_PER_LOOK = 20_000;
+
+    private final ServerRequest request;
+    private final ChunkedProduce produce;
+    private final RecordCompletion completion;
+    private final UploadedFile file;
+    private final CellReader cells;
+    private final Set<String> notes;
+    private final List<Sample> preview = new ArrayList<>();
+    private @Nullable FileRecords records;
+    private List<String> columns = List.of();
+    private long count;
+
+    FileLoad(ServerRequest request, ChunkedProduce produce, RecordCompletion completion, UploadedFile file, FileOptions options, Set<String> notes) {
+        this.request = request;
+        this.produce = produce;
+        this.completion = completion;
+        this.file = file;
+        this.notes = notes;
+        this.cells = new CellReader(completion.columns(), options.notation(), this::scan);
+    }
+
+    /** Shows a reader all cells. It stops at a fault, which the check will report. */
+    private void scan(CellReader reader) {
+        try {
+            FileRecords all = file.open(reader, true);
+            for (FileRecord record = all.next(); record != null; record = all.next()) {
+                var _ = value(record, reader);
+            }
+        } catch (InvalidFile | ProblemException | IOException laterFault) {
+            // the cells before it decide
+        }
+    }
+
+    private FileRecord.Part value(FileRecord record, CellReader reader) {
+        return completion.value(record, reader, !file.format().equals(Optional.of(FileFormat.WHOLE)));
+    }
+
+    /**
+     * Counts the valid records, and returns the problem of the first one that is not.
+     *
+     * @param hasMore whether the body is a part of a stream that goes on
+     */
+    Optional<Problem> check(boolean hasMore, long maxRecords) {
+        try {
+            if (hasMore) {
+                file.cutAfterWholeRecords();
+            }
+            return hasMore && file.length() == 0 ? Optional.empty() : checkRecords(maxRecords);
+        } catch (InvalidFile invalid) {
+            return Optional.of(located(Problem.of(Fault.INVALID_BODY, String.valueOf(invalid.getMessage()))));
+        } catch (EOFException | ZipException damaged) {
+            return Optional.of(located(Problem.of(Fault.INVALID_BODY, "The compressed data is cut off or damaged.")));
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read an uploaded file again", e);
+        } catch (ProblemException rejected) {
+            if (rejected.problem().fault().retriable()) {
+                throw rejected;
+            }
+            return Optional.of(located(rejected.problem()));
+        }
+    }
+
+    private Optional<Problem> checkRecords(long maxRecords) throws IOException {
+        FileRecords all = file.open(cells, completion.encodesValues());
+        records = all;
+        List<String> messages = new ArrayList<>(completion.possibleMessages());
+        boolean encodes = false;
+        for (FileRecord record = all.next(); record != null; record = count < maxRecords ? all.next() : null) {
+            FileRecord.Part value = value(record, cells);
+            RecordFields fields = completion.fields(record, value);
+            prepare(fields, value);
+            if (value.kind() == FileRecord.Kind.PLAIN || value.kind() == FileRecord.Kind.ROW) {
+                encodes = true;
+                messages.removeIf(name -> messages.size() > 1 && !name.equals(messages.getFirst()) && !completion.fitsMessage(value, name));
+            }
+            if (preview.size() < PREVIEW_RECORDS) {
+                preview.add(new Sample(all.line(), text(record.key().bytes()), text(value.bytes())));
+            }
+            if (++count % RECORDS_PER_LOOK == 0 && ConnectionGuard.hasClientLeft(request)) {
+                throw new ProblemException(Fault.SHUTTING_DOWN, "The client has closed its connection.");
+            }
+        }
+        columns = all.columns();
+        produce.olderSchema().ifPresent(id -> notes.add("Some records get the types and defaults of the older schema " + id
+                + ", as they did before the schema changed; ?valueSchemaId selects another one."));
+        if (encodes && messages.size() > 1) {
+            count = 0;
+            return Optional.of(Problem.of(
+                            Fault.INVALID_RECORD,
+                            "The values fit the messages " + String.join(" and ", messages) + ". Choose one with ?valueMessage.")
+                    .extra(described()));
+        }
+        return Optional.empty();
+    }
+
+    private void prepare(RecordFields fields, FileRecord.Part value) {
+        try {
+            produce.prepare(fields);
+        } catch (ProblemException rejected) {
+            Problem problem = rejected.problem();
+            RecordEncoder values = produce.encoder(RecordPart.VALUE);
+            boolean isAboutValue = problem.detail().startsWith("Invalid value");
+            String advice = isAboutValue && value.kind() == FileRecord.Kind.STORED
+                    ? " A dump is stored byte for byte; ?format=values encodes plain JSON."
+                    : isAboutValue && values.isTyped() && !values.isRequired() ? " To store it without the schema, add ?encode=false." : "";
+            throw new ProblemException(Problem.of(
+                    problem.fault(), problem.detail().replaceAll("\\bvalue(SchemaId|Message)\\b", "?$0").replaceFirst("\\.?$", ".") + advice));
+        }
+    }
+
+    private static @Nullable String text(byte @Nullable [] bytes) {
+        return bytes == null ? null : new String(bytes, 0, Math.min(PREVIEW_BYTES, bytes.length), UTF_8);
+    }
+
+    private Problem located(Problem problem) {
+        long line = records == null ? 0 : records.line();
+        columns = records == null ? List.of() : records.columns();
+        Map<String, Object> members = new HashMap<>(described());
+        if (line > 0) {
+            members.put("line", line);
+        }
+        return Problem.of(problem.fault(), (line > 0 ? "Line " + line + ": " : "") + problem.detail()).extra(members);
+    }
+
+    /** What a form needs to offer other options. */
+    private Map<String, Object> described() {
+        return Map.of("format", format(), "columns", columns());
+    }
+
+    private String format() {
+        return file.format().orElse(FileFormat.LINES).text();
+    }
+
+    private List<String> columns() {
+        return columns.stream().limit(MAX_COLUMNS).toList();
+    }
+
+    /** Stores the records that the check has counted, or throws a problem that says how many are stored. */
+    void store(byte[] digest) {
+        try {
+            FileRecords all = file.open(cells, completion.encodesValues());
+            for (long i = 0; i < count; i++) {
+                FileRecord record = Objects.requireNonNull(all.next());
+                produce.add(completion.fields(record, value(record, cells)), digest);
+            }
+            produce.flush(digest);
+        } catch (ProblemException failed) {
+            throw new ProblemException(produce.interrupted(failed.problem(), count));
+        } catch (IOException e) {
+            throw new ProblemException(produce.interrupted(Problem.of(Fault.STORAGE_OFFLINE, "The node cannot read the file from its disk again."), count));
+        }
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** The members of the result, in an open object. */
+    JsonOut result(boolean withPreview) {
+        JsonOut out = new JsonOut(512).ascii("{\"records\":").number(count).ascii(",\"format\":").string(format());
+        strings(out.ascii(",\"columns\":"), columns());
+        strings(out.ascii(",\"notes\":"), notes);
+        for (int i = 0; withPreview && i < preview.size(); i++) {
+            Sample sample = preview.get(i);
+            out.ascii(i == 0 ? ",\"preview\":[" : ",").ascii("{\"line\":").number(sample.line());
+            Optional.ofNullable(sample.key()).ifPresent(key -> out.ascii(",\"key\":").string(key));
+            Optional.ofNullable(sample.value()).ifPresent(value -> out.ascii(",\"value\":").string(value));
+            out.ascii(i == preview.size() - 1 ? "}]" : "}");
+        }
+        return out;
+    }
+
+    private static void strings(JsonOut out, Collection<String> texts) {
+        int start = out.raw('[').length();
+        texts.forEach(text -> out.ascii(out.length() > start ? "," : "").string(text));
+        out.raw(']');
+    }
+
+    private record Sample(long line, @Nullable String key, @Nullable String value) {}
+}

@@ -1,0 +1,45 @@
+package io.jofka.node.records.files;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+/** One record for each JSON value, or for each element of an array. */
+final class JsonValues implements FileRecords {
+    private final JsonSplitter texts;
+    private final @Nullable String keyField;
+    private @Nullable List<String> columns;
+
+    JsonValues(JsonSplitter texts, @Nullable String keyField) {
+        this.texts = texts;
+        this.keyField = keyField;
+    }
+
+    @Override
+    public @Nullable FileRecord next() throws IOException {
+        byte[] text = texts.next();
+        if (text == null) {
+            return null;
+        }
+        InvalidFile.throwIf(texts.followsArray(), "More follows the array; for one array in each line, use ?format=lines.");
+        byte[] json = RawJson.value(text);
+        if (columns == null) {
+            columns = List.copyOf(RawJson.members(json).keySet());
+        }
+        byte[] key = keyField == null
+                ? null
+                : RawJson.text(RawJson.member(RawJson.members(json), keyField)
+                        .orElseThrow(() -> new InvalidFile("The value has no member '" + keyField + "' for the key.")));
+        return new FileRecord(key, RawJson.oneLine(json), FileRecord.Kind.PLAIN);
+    }
+
+    @Override
+    public long line() {
+        return texts.line();
+    }
+
+    @Override
+    public List<String> columns() {
+        return Objects.requireNonNullElse(columns, List.of());
+    }
+}

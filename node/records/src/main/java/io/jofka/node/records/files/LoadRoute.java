@@ -1,0 +1,75 @@
+package io.jofka.node.records.files;
+
+import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.rest.transport.ConnectionGuard;
+import io.jofka.node.rest.data.exchange.DataContext;
+import java.io.IOException;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.LinkedHashSet;
+import java.util.List;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.controller.MetadataImages;
+import java.util.Optional;
+import io.jofka.node.rest.Parameters;
+import java.nio.file.Path;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.records.produce.ProduceRoutes;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.Set;
+import io.helidon.http.Status;
+/**
+ * Serves {@code POST /topics/{t}/records/file}. Thread-safe.
+ *
+ * @param directory for the bodies of requests while they run
+ */
+public record LoadRoute(DataContext context, MetadataImages images, ProduceRoutes produce, Path directory) {
+    /** The text of a record may be this much longer than its stored bytes. */
+    private static final int MAX_EXPANSION = 8;
+
+    public void serve(ServerRequest request, ServerResponse response, String topic) {
+        MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
+        Parameters params = Parameters.of(request);
+        context.admission().requests().admit(() -> {
+            try {
+                load(request, response, topic, params);
+            } catch (IOException e) {
+                throw new IllegalStateException("cannot read an uploaded file again", e);
+            }
+        });
+    }
+
+    private void load(ServerRequest request, ServerResponse response, String topic, Parameters params) throws IOException {
+        FileOptions options = FileOptions.of(params, MediaTypes.withoutParameters(request.headers()));
+        String part = params.choice("part", "whole", "whole", "more", "last");
+        boolean isDryRun = params.flag("dryRun").orElse(false);
+        long maxRecords = params.integer("maxRecords", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        Set<String> notes = new LinkedHashSet<>();
+        ChunkedProduce chunks = produce.chunks(request, response, topic, params);
+        RecordCompletion completion = new RecordCompletion(context.limits(), images, chunks, params, notes::add);
+        long maxRecordBytes = Math.max(
+                context.limits().maxLineBytes(),
+                Math.min(context.limits().maxBodyBytes(), (long) MAX_EXPANSION * chunks.target().maxMessageBytes()));
+        try (Upload upload = new Upload(directory, context.admission().bodies(), maxRecordBytes)) {
+            byte[] digest = upload.receive(request);
+            UploadedFile file = new UploadedFile(upload, options, notes);
+            FileLoad load = new FileLoad(request, chunks, completion, file, options, notes);
+            Optional<Problem> fault = ConnectionGuard.withoutTimeLimit(request, () -> {
+                Optional<Problem> found = load.check(part.equals("more"), maxRecords);
+                if (found.isPresent() && (part.equals("whole") || load.count() == 0)) {
+                    throw new ProblemException(found.get());
+                } else if (!isDryRun && load.count() > 0) {
+                    load.store(digest);
+                }
+                return found;
+            });
+            JsonOut out = load.result(isDryRun);
+            if (part.equals("more")) {
+                out.ascii(",\"bytes\":").number(file.length()).ascii(",\"lines\":").number(file.lines());
+            }
+            fault.ifPresent(problem -> context.responses().writeItemProblem(request, out.ascii(",\"problem\":"), problem));
+            context.responses().json(response, fault.isPresent() ? Status.MULTI_STATUS_207 : Status.OK_200, out.raw('}'));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.jofka.node.records.files;
+
+import java.nio.ByteBuffer;
+import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.rest.data.schema.Columns;
+import java.util.function.Consumer;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.api.json.JsonText;
+import java.util.List;
+import io.jofka.node.controller.MetadataImages;
+import org.jspecify.annotations.Nullable;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.records.produce.PartInput;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.records.produce.RecordFields;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.rest.data.schema.RecordPart;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/** Turns the records of a file into those of its topic, with the parameters that apply to all of them. Not thread-safe. */
+final class RecordCompletion {
+    private final DataLimits limits;
+    private final ChunkedProduce produce;
+    private final DumpPartitions partitions;
+    private final Consumer<String> notes;
+    private final byte @Nullable [] key;
+    private final List<RecordHeader> headers;
+    private final int partition;
+    private final boolean sendsTombstones;
+    private final int schemaId;
+    private final @Nullable String message;
+
+    /** The node decides by the original record whether an edit of it is encoded. */
+    private final boolean isEdit;
+
+    /** Throws a problem for invalid parameters. */
+    RecordCompletion(DataLimits limits, MetadataImages images, ChunkedProduce produce, Parameters params, Consumer<String> notes) {
+        this.limits = limits;
+        this.produce = produce;
+        this.notes = notes;
+        partitions = new DumpPartitions(images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
+        key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
+        headers = params.all("header").stream().map(RecordCompletion::header).toList();
+        partition = params.integer("partition", 0, Integer.MAX_VALUE, -1);
+        sendsTombstones = params.flag("tombstones").orElse(false);
+        schemaId = params.integer("valueSchemaId", 0, Integer.MAX_VALUE, RecordEncoder.DEFAULT_SCHEMA);
+        message = params.text("valueMessage", 1_000).orElse(null);
+        isEdit = params.has("original");
+        if (partition >= 0) {
+            produce.target().requirePartition(partition);
+        }
+        if (message != null && !encodesValues()) {
+            throw ProblemException.parameter("valueMessage", "?valueMessage needs a topic whose values have a schema, or ?valueSchemaId.");
+        }
+    }
+
+    private static RecordHeader header(String pair) {
+        int equals = pair.indexOf('=');
+        if (equals < 1) {
+            throw ProblemException.parameter("header", "The header '" + Parameters.abbreviate(pair) + "' is not of the form NAME=VALUE.");
+        }
+        return new RecordHeader(pair.substring(0, equals), ByteBuffer.wrap(pair.substring(equals + 1).getBytes(UTF_8)));
+    }
+
+    boolean encodesValues() {
+        return schemaId != RecordEncoder.DEFAULT_SCHEMA || produce.encoder(RecordPart.VALUE).isTyped();
+    }
+
+    /** The fields of the values. A schema that cannot be used has none; encoding a record tells why. */
+    Columns columns() {
+        try {
+            return encodesValues() ? produce.encoder(RecordPart.VALUE).columns(schemaId, message) : Columns.NONE;
+        } catch (InvalidValue unusable) {
+            return Columns.NONE;
+        }
+    }
+
+    /** The Protobuf messages from which the request has not chosen, with the default first. */
+    List<String> possibleMessages() {
+        try {
+            return encodesValues() && message == null && !isEdit ? produce.encoder(RecordPart.VALUE).messages(schemaId) : List.of();
+        } catch (InvalidValue unusable) {
+            return List.of();
+        }
+    }
+
+    boolean fitsMessage(FileRecord.Part value, String name) {
+        return value.bytes() == null
+                || produce.encoder(RecordPart.VALUE)
+                        .tryEncode(ByteBuffer.wrap(value.bytes()), schemaId, name, value.kind() == FileRecord.Kind.ROW, null)
+                        .isPresent();
+    }
+
+    /** The value that the node gets to encode. Its kind is {@code STORED} if there is nothing to encode. */
+    FileRecord.Part value(FileRecord record, CellReader cells, boolean hasCells) {
+        FileRecord.Part value = record.value();
+        byte[] bytes = value.bytes();
+        if (bytes == null || (sendsTombstones && bytes.length == 0)) {
+            return new FileRecord.Part(null, FileRecord.Kind.STORED);
+        } else if (value.kind() == FileRecord.Kind.STORED || value.kind() == FileRecord.Kind.DECODED) {
+            return value;
+        } else if (isEdit ? !JsonText.isJson(bytes, 0, bytes.length, limits.maxJsonDepth()) : !encodesValues() || namesSchema(bytes, RecordPart.VALUE)) {
+            return new FileRecord.Part(bytes, isEdit ? FileRecord.Kind.TEXT : FileRecord.Kind.STORED);
+        } else if (value.kind() == FileRecord.Kind.ROW) {
+            return new FileRecord.Part(bytes, value.kind(), schemaId, message);
+        }
+        try {
+            bytes = RawJson.value(bytes);
+        } catch (InvalidFile notJson) {
+            throw new ProblemException(Fault.INVALID_RECORD, String.valueOf(notJson.getMessage()));
+        }
+        return new FileRecord.Part(RawJson.isNull(bytes) ? null : hasCells ? cells.readMembers(bytes) : bytes, value.kind(), schemaId, message);
+    }
+
+    private boolean namesSchema(byte[] bytes, RecordPart part) {
+        return (bytes.length > Integer.BYTES && (bytes[0] & ~1) == 0) || part.idIn(headers) != null;
+    }
+
+    /** @param value see {@link #value} */
+    RecordFields fields(FileRecord record, FileRecord.Part value) {
+        FileRecord.Part usedKey = record.key().bytes() == null && key != null ? new FileRecord.Part(key, FileRecord.Kind.PLAIN) : record.key();
+        byte[] keyBytes = usedKey.bytes();
+        if (usedKey.kind() == FileRecord.Kind.PLAIN) {
+            usedKey = new FileRecord.Part(keyBytes, keyBytes == null || namesSchema(keyBytes, RecordPart.KEY) ? FileRecord.Kind.STORED : FileRecord.Kind.TEXT);
+        }
+        if (produce.hasExpired(record.timestampMs())) {
+            notes.accept("Some records are older than the retention.ms of " + produce.target().topic().name()
+                    + ", which may delete them within minutes; raise it, or set it to -1.");
+        }
+        RecordFields fields = new RecordFields();
+        fields.clear();
+        fields.setBytes(wrap(keyBytes), wrap(value.bytes()), partition >= 0 ? partition : partitions.of(record), record.timestampMs());
+        fields.setInput(RecordPart.KEY, form(usedKey), usedKey.schemaId(), usedKey.message());
+        // with an original, a part without bytes or form would be that of the original
+        fields.setInput(RecordPart.VALUE, value.bytes() == null ? PartInput.Form.JSON : form(value), value.schemaId(), value.message());
+        record.headers().forEach(header -> fields.addHeader(header.name(), header.value(), limits));
+        headers.forEach(header -> fields.addHeader(header.name(), header.value(), limits));
+        return fields;
+    }
+
+    private static PartInput.Form form(FileRecord.Part part) {
+        return switch (part.kind()) {
+            case STORED -> PartInput.Form.BYTES;
+            case TEXT -> PartInput.Form.TEXT;
+            case ROW -> PartInput.Form.ROW;
+            case PLAIN, DECODED -> PartInput.Form.JSON;
+        };
+    }
+
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+}
