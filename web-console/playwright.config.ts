@@ -18,7 +18,7 @@ export default defineConfig({
     { name: 'newcomer', testMatch: 'newcomer.spec.ts' },
     {
       name: 'screens',
-      testMatch: /(balance|budget|daily|damage|flows|links|moves|queues|schemas|security)\.spec\.ts$/,
+      testMatch: /(balance|budget|daily|damage|files|flows|links|moves|queues|schemas|security)\.spec\.ts$/,
     },
     { name: 'all', testMatch: /(?<!memory|pictures)\.spec\.ts$/ },
     { name: 'pictures', testMatch: 'pictures.spec.ts' },

@@ -173,7 +173,7 @@ test('typed keys and carriage returns stay, and dead letters are read by their s
     await request.post(`${url()}/api/v1/topics/lab-results/records/copy`, { data: { target: 'lab-results.dlq' } }),
   ).toBeOK();
   await open(page, '/topics/lab-results.dlq/messages');
-  await page.getByLabel('Decoder of keys').selectOption('By schema id');
+
   await expect(page.getByRole('cell', { name: '"q"', exact: true })).toHaveCount(2);
 });
 
@@ -214,7 +214,7 @@ test('a shared dead-letter topic is replayed by origin, without a record that do
   expect(await question).toContain('Not all records are sent');
   await button(page, 'Continue').click();
   await expect(page.getByText('Sent 2 records', { exact: true })).toBeVisible();
-  await expect(page.getByText('Left out by the filters: 201 records.')).toBeVisible();
+  await expect(page.getByText('Left out: 201 dead letters of other topics.')).toBeVisible();
 });
 
 test('a reset applies the time of its preview, and deleted records are named', async ({ page, request }) => {

@@ -96,6 +96,7 @@ test('produce, resend, load, save and look up typed records without losing a dig
 
   await load('orders.csv', Buffer.from('id,total\r\n2,0.50\r\n'));
   await button(page, 'Save file').click();
+  await page.getByRole('combobox', { name: 'Format' }).selectOption('csv-dump');
   const download = page.waitForEvent('download');
   await button(page, 'Save').click();
   const dump = readFileSync(await (await download).path());

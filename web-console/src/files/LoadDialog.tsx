@@ -1,197 +1,139 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
-import { Failure, run, type Schema } from '../api/client';
-import { fieldErrors, produce } from '../messages/outgoing';
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
+import { Failure, run } from '../api/client';
+import { newKey } from '../messages/useCopy';
 import { useEncoding, useTopicSchemas } from '../schemas/encoding';
-import { Code } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Checkbox, Field, Input, Select } from '../ui/Field';
-import { groupDigits, plural } from '../ui/numbers';
-import { ProblemNotice } from '../ui/Problem';
-import { type Format, formatOf, type Loaded, withTargetPartition, recordsOf, requestsOf } from './records';
-import { textOf } from './text';
+import { Field } from '../ui/Field';
+import { bytes, groupDigits, plural } from '../ui/numbers';
+import { CHECKED_BYTES, LOAD_TIMEOUT_MS, type LoadQuery, loadCall, previewCall, withLabels } from './load';
+import { LoadOptions } from './LoadOptions';
+import { LoadPreview } from './LoadPreview';
+import './files.css';
 
-const formats = [
-  ['csv', 'CSV or TSV'],
-  ['values', 'JSON values'],
-  ['json', 'JSON dump of records'],
-  ['lines', 'Lines of text'],
-] as const;
+const TYPING_MS = 250;
 
-const encodings = [
-  ['utf-8', 'UTF-8'],
-  ['windows-1252', 'Windows-1252'],
-] as const;
-
-class InvalidRecord extends Error {}
-
-async function store(
-  topic: string,
-  records: Schema['RecordInput'][],
-  coerce: boolean,
-  stored: (count: number) => void,
-) {
-  let count = 0;
-  for (const part of requestsOf(records)) {
-    const { results, failed } = await run(produce(topic, part, coerce)).catch((error) => {
-      // The node reports an index within the request. Convert it to a position in the file.
-      const [invalid] = fieldErrors(error instanceof Failure ? error.problem?.errors : []);
-      throw invalid
-        ? new InvalidRecord(`Record ${groupDigits(count + invalid.record + 1)} was rejected: ${invalid.detail}`)
-        : error;
-    });
-    const first = results.findIndex(({ offset }) => offset === undefined);
-    stored(count + part.length - failed);
-    if (failed > 0) {
-      throw new Error(`Record ${groupDigits(count + first + 1)} was not stored: ${results[first]?.problem?.detail}`);
-    }
-    count += part.length;
-  }
+/** The text once it has stopped changing. */
+function useSettled(text: string): string {
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  return settled;
 }
 
-/** Reads a whole file and shows its first records before any is sent. */
-export default function LoadDialog({
-  topic,
-  partitions,
-  close,
-}: {
-  topic: string;
-  partitions: number;
-  close: () => void;
-}) {
+const problemOf = (error: Error | null) => (error instanceof Failure ? error.problem : undefined);
+
+/** Sends a file to the node, which reads it, after showing its first records. */
+export default function LoadDialog({ topic, close }: { topic: string; close: () => void }) {
   const queries = useQueryClient();
   const schemas = useTopicSchemas(topic);
-  const keys = useEncoding('key', schemas.data?.key);
   const values = useEncoding('value', schemas.data?.value);
   const [file, setFile] = useState<File>();
-  const [encoding, setEncoding] = useState<(typeof encodings)[number][0]>('utf-8');
-  const [chosen, setFormat] = useState<Format>();
-  const [keyField, setKeyField] = useState('');
-  const [headerRow, setHeaderRow] = useState('');
-  const [hasDecimalPoints, setDecimalPoints] = useState(false);
-  const [stored, setStored] = useState(0);
-  const text = useQuery({
-    queryKey: ['file', file?.name, file?.size, file?.lastModified, encoding],
-    queryFn: () => textOf(file ?? new Blob(), encoding),
+  const [options, setOptions] = useState<LoadQuery>({});
+  const query: LoadQuery = { format: 'auto', name: file?.name, ...options, ...values.query, ...values.members };
+  const identity = JSON.stringify([topic, file?.size, file?.lastModified, query]);
+  const settled = useSettled(identity);
+  const preview = useQuery({
+    queryKey: ['file', settled],
+    queryFn: () => run(previewCall(topic, file as File, query), LOAD_TIMEOUT_MS),
+    enabled: file !== undefined && settled === identity,
+    placeholderData: keepPreviousData,
     retry: false,
     gcTime: 0,
-    staleTime: Infinity,
-    refetchInterval: false,
+    staleTime: 'static',
   });
-  const format = chosen ?? formatOf(file?.name ?? '', text.data ?? '');
-  const read = useMemo((): { loaded?: Loaded; error?: Error } => {
-    try {
-      return text.data
-        ? {
-            loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined, {
-              key: keys.typed,
-              value: values.typed,
-            }),
-          }
-        : {};
-    } catch (error) {
-      return { error: error as Error };
-    }
-  }, [text.data, format, keyField, headerRow, keys.typed, values.typed]);
-  const records = read.loaded?.records ?? [];
-  const encodes = !read.loaded?.isDump && (keys.typed || values.typed);
-  const prepared = (record: Schema['RecordInput']) =>
-    withTargetPartition(
-      encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record,
-      partitions,
-    );
+  // The key outlives this page until the node has answered, so that the same file never stores a record twice.
+  const pending = `jofka.load.${identity}`;
   const load = useMutation({
-    mutationFn: () => store(topic, records.map(prepared), encodes && format === 'csv', setStored),
+    mutationFn: async () => {
+      const earlier = localStorage.getItem(pending);
+      const key = earlier ?? newKey();
+      localStorage.setItem(pending, key);
+      const result = await run(loadCall(topic, file as File, query, key), LOAD_TIMEOUT_MS).catch((error: Error) => {
+        if (!earlier && (problemOf(error)?.status ?? 500) < 500) {
+          localStorage.removeItem(pending);
+        }
+        throw error;
+      });
+      localStorage.removeItem(pending);
+      return result;
+    },
     onSettled: () => queries.invalidateQueries(),
   });
-  const choose = (next?: File) => {
-    setFile(next);
-    setFormat(undefined);
-    setKeyField('');
-    setHeaderRow('');
-    setDecimalPoints(false);
-    setStored(0);
+  const change = (next: LoadQuery) => {
+    setOptions(next);
     load.reset();
   };
-  const error = schemas.error ?? text.error ?? read.error;
-  const isUntouched = load.isIdle || (stored === 0 && load.error instanceof InvalidRecord);
-  const ambiguous = values.typed && read.loaded?.ambiguous;
-  const isReady = records.length > 0 && isUntouched && schemas.isSuccess && (!ambiguous || hasDecimalPoints);
+  const isInterrupted = file !== undefined && !load.isPending && localStorage.getItem(pending) !== null;
+  const found = file && (problemOf(preview.error) ?? preview.data);
+  const checked = file && !preview.error ? preview.data : undefined;
+  const isCurrent = settled === identity && !preview.isFetching && !preview.isPlaceholderData;
+  const isReady = isCurrent && Boolean(checked?.records) && !load.isPending && !load.isSuccess;
+  const amount = file && file.size > CHECKED_BYTES ? bytes(file.size) : plural(checked?.records ?? 0, 'record');
+  const error = load.error ?? preview.error ?? schemas.error;
   return (
-    <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()}>
-      <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip; up to 100 MiB">
-        <input
-          type="file"
-          aria-label="File"
-          disabled={load.isPending}
-          onChange={(event) => choose(event.target.files?.[0])}
-        />
-      </Field>
-      <div className="pair">
-        <Field label="Format">
-          <Select label="Format" value={format} options={formats} change={setFormat} />
-        </Field>
-        <Field label="Encoding">
-          <Select label="Encoding" value={encoding} options={encodings} change={setEncoding} />
-        </Field>
-        <Field label="Key">
-          <Select
-            label="Key"
-            value={keyField}
-            options={[
-              ['', format === 'json' ? 'As in the file' : 'None'],
-              ...(read.loaded?.fields ?? []).map((name) => [name, name] as const),
-            ]}
-            change={setKeyField}
+    <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()} wide>
+      <fieldset className="file-form" disabled={load.isPending}>
+        <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip">
+          <input
+            type="file"
+            aria-label="File"
+            onChange={(event) => {
+              setFile(event.target.files?.[0]);
+              change({});
+            }}
           />
         </Field>
-        {format === 'csv' && (
-          <Field label="Header row" hint="Rows above it are skipped; 0 for none">
-            <Input
-              type="number"
-              min={0}
-              placeholder={`${read.loaded?.headerRow ?? ''}`}
-              value={headerRow}
-              change={setHeaderRow}
-            />
-          </Field>
+        {found && (
+          <LoadOptions
+            query={options}
+            format={options.format ?? found.format ?? 'lines'}
+            columns={found.columns ?? []}
+            isTyped={values.typed}
+            change={change}
+          />
         )}
+        {file && values.fields}
+      </fieldset>
+      {checked?.notes.map((note) => (
+        <div key={note} className="notice">
+          {withLabels(note)}
+        </div>
+      ))}
+      {checked?.preview && <LoadPreview samples={checked.preview} />}
+      <div className="pinned">
+        {error && (
+          <div className="notice down" role="alert">
+            {withLabels(error.message.replace(/ To store the rest, .*/, ''))}
+          </div>
+        )}
+        {isInterrupted && (
+          <div className="notice leader" role="status">
+            A load of this file has not finished. Continue stores only the records that are missing.
+          </div>
+        )}
+        {load.isPending && (
+          <div className="notice" role="status">
+            The node checks the file, and then stores it…
+          </div>
+        )}
+        {load.data && (
+          <div className="notice ok" role="status">
+            Stored {groupDigits(load.data.records)} of {plural(load.data.records, 'record')}
+          </div>
+        )}
+        {isCurrent && checked?.records === 0 && <div className="notice">The file has no records.</div>}
+        <footer>
+          <button type="button" className="button" onClick={close}>
+            Close
+          </button>
+          <button type="submit" className="button primary" disabled={!isReady}>
+            {!isReady ? 'Load' : isInterrupted ? 'Continue' : `Load ${amount}`}
+          </button>
+        </footer>
       </div>
-      {!read.loaded?.isDump && keyField && keys.fields}
-      {!read.loaded?.isDump && values.fields}
-      {ambiguous && (
-        <Checkbox checked={hasDecimalPoints} change={setDecimalPoints}>
-          The point in numbers such as {ambiguous} does not separate thousands
-        </Checkbox>
-      )}
-      {error && (
-        <div className="notice down" role="alert">
-          {error.message}
-        </div>
-      )}
-      {records.length > 0 && (
-        <Code
-          label="first records"
-          text={records
-            .slice(0, 3)
-            .map(({ key, value, valueBase64 }) => `${key ? `${key}: ` : ''}${valueBase64 ?? value}`.slice(0, 300))
-            .join('\n')}
-        />
-      )}
-      <ProblemNotice error={load.error} />
-      {!load.isIdle && (
-        <div className={`notice ${load.isSuccess ? 'ok' : ''}`} role="status">
-          Stored {groupDigits(stored)} of {plural(records.length, 'record')}
-        </div>
-      )}
-      <footer>
-        <button type="button" className="button" onClick={close}>
-          Close
-        </button>
-        <button type="submit" className="button primary" disabled={!isReady}>
-          {isReady ? `Load ${plural(records.length, 'record')}` : 'Load'}
-        </button>
-      </footer>
     </Dialog>
   );
 }

@@ -1,80 +1,128 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, run, type Schema } from '../api/client';
+import { api } from '../api/client';
 import { HeldBackNotice } from '../messages/HeldBackNotice';
+import type { LogRecord } from '../messages/incoming';
+import { treeOfValue } from '../messages/recordColumns';
+import { copyQuery, type Search } from '../messages/search';
+import { schemaFormatsOf, useView } from '../messages/view';
+import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Field, Select } from '../ui/Field';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
-import { COLUMNS, csvRow } from './dump';
-import { MAX_BYTES } from './text';
+import { download } from './download';
 
 const formats = [
   ['csv', 'CSV, for spreadsheets'],
-  ['ndjson', 'JSON, one record per line'],
+  ['json', 'JSON, one record per line'],
+  ['csv-dump', 'Dump of the stored bytes, as CSV'],
+  ['json-dump', 'Dump of the stored bytes, as JSON'],
 ] as const;
 
-type Format = (typeof formats)[number][0];
+const MAX_FIELDS = 100;
 
-/** Reads the whole topic, or throws. Excel takes CSV for UTF-8 only with a byte order mark. */
-async function contentOf(topic: string, format: Format, progress: (records: number) => void): Promise<Blob> {
-  const parts = [new Blob(format === 'csv' ? [`\ufeff${COLUMNS.join()}\r\n`] : [])];
-  let page: Schema['TopicRecordPage'] | undefined;
-  let count = 0;
-  while (!page?.atEnd) {
-    const query = {
-      format: 'text',
-      maxRecords: 10_000,
-      ...(page ? { cursor: page.cursor } : { from: 'earliest' }),
-    } as const;
-    page = await run<Schema['TopicRecordPage']>((fetch) =>
-      api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }),
-    );
-    const missing =
-      page.unavailable?.[0]?.problem.detail ?? page.records.find(({ unreadable }) => unreadable)?.unreadable;
-    if (missing) {
-      throw new Error(`Not all records can be read: ${missing}`);
-    }
-    parts.push(
-      new Blob(
-        page.records.map((record) =>
-          format === 'csv' ? csvRow(topic, record) : `${JSON.stringify({ topic, ...record })}\n`,
-        ),
-      ),
-    );
-    if (parts.reduce((size, part) => size + part.size, 0) > MAX_BYTES) {
-      throw new Error('The file would be larger than 100 MiB. Save the topic with "jofka consume".');
-    }
-    count += page.records.length;
-    progress(count);
-  }
-  return new Blob(parts);
+/** The chosen fields, or else those of the listed records and the whole value, since others may have more. */
+function defaultColumns(chosen: string[][], listed: LogRecord[]): string {
+  const found = listed.flatMap((record) => {
+    const tree = treeOfValue(record);
+    return tree && 'members' in tree && !tree.isArray ? tree.members.map(([name]) => name) : [];
+  });
+  const fields =
+    chosen.length > 0 ? chosen.map((path) => path.join('.')) : [...[...new Set(found)].slice(0, MAX_FIELDS), '_value'];
+  return [
+    '_timestamp',
+    '_partition',
+    '_offset',
+    '_key',
+    ...fields.filter((name) => name && !name.includes(',')),
+  ].join();
 }
 
-export default function SaveDialog({ topic, close }: { topic: string; close: () => void }) {
-  const [format, setFormat] = useState<Format>('csv');
-  const [count, setCount] = useState(0);
-  const save = useMutation({
-    mutationFn: async () => {
-      const link = document.createElement('a');
-      link.href = URL.createObjectURL(await contentOf(topic, format, setCount));
-      link.download = `${topic}.${format}`;
-      link.click();
-      URL.revokeObjectURL(link.href);
-    },
-  });
+/** Such as 0:17,1:5-9. */
+function rangesOf(records: LogRecord[]): string {
+  const ranges: [partition: number, first: number, last: number][] = [];
+  for (const { partition, offset } of records.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)) {
+    const range = ranges.at(-1);
+    if (range?.[0] === partition && range[2] === offset - 1) {
+      range[2] = offset;
+    } else {
+      ranges.push([partition, offset, offset]);
+    }
+  }
+  return ranges.map(([partition, first, last]) => `${partition}:${first}${last > first ? `-${last}` : ''}`).join();
+}
+
+interface SaveDialogProps {
+  search: Search;
+  selected: LogRecord[];
+  listed: LogRecord[];
+  close: () => void;
+}
+
+/** Has the node write the selection, the search or the topic as a file. */
+export default function SaveDialog({ search, selected, listed, close }: SaveDialogProps) {
+  const { topic } = search;
+  const [view] = useView(topic);
+  const filters = copyQuery(search);
+  const scopes = [
+    ...(selected.length > 0 ? [['selection', plural(selected.length, 'selected record')] as const] : []),
+    ...(Object.keys(filters).length > 0 ? [['search', 'All that match the search'] as const] : []),
+    ['all', 'All of the topic'] as const,
+  ];
+  const [scope, setScope] = useState(scopes[0]?.[0] ?? 'all');
+  const [format, setFormat] = useState<(typeof formats)[number][0]>('csv');
+  const [columns = defaultColumns(view.fields, listed), setColumns] = useState<string>();
+  const [skipFailed, setSkipFailed] = useState(false);
+  const type = format.startsWith('csv') ? 'csv' : 'json';
+  const query = {
+    type,
+    raw: format.endsWith('dump') || undefined,
+    spreadsheet: type === 'csv' || undefined,
+    columns: format === 'csv' ? columns.replace(/\s*,\s*/g, ',') : undefined,
+    ...schemaFormatsOf(view),
+    readerVersion: (search.preview as { readerVersion?: string } | undefined)?.readerVersion,
+    ...(scope === 'selection' ? { records: rangesOf(selected) } : ({ isolation: 'readCommitted' } as const)),
+    ...(scope === 'search' && { ...filters, skipFailed: skipFailed || undefined }),
+  } as const;
+  const call = (fetch?: (request: Request) => Promise<Response>) =>
+    api.GET('/api/v1/topics/{topic}/records/file', { params: { path: { topic }, query }, parseAs: 'stream', fetch });
+  const save = useMutation({ mutationFn: () => download(call, `${topic}.${type === 'csv' ? 'csv' : 'ndjson'}`) });
   return (
     <Dialog title={`Save ${topic} as a file`} close={close} submit={() => save.isPending || save.mutate()}>
-      <Field label="Format" hint="All records as they are stored, not filtered or decoded; up to 100 MiB">
-        <Select label="Format" value={format} options={formats} change={setFormat} />
-      </Field>
+      <div className="pair">
+        <Field label="Records">
+          <Select label="Records" value={scope} options={scopes} change={setScope} />
+        </Field>
+        <Field label="Format">
+          <Select label="Format" value={format} options={formats} change={setFormat} />
+        </Field>
+      </div>
+      {format === 'csv' && (
+        <Field
+          label="Columns"
+          hint="Fields such as customer.id, and _timestamp, _partition, _offset, _key, _value or _headers"
+        >
+          <Input value={columns} change={setColumns} />
+        </Field>
+      )}
+      {scope === 'search' && (
+        <Checkbox checked={skipFailed} change={setSkipFailed}>
+          Leave out the records on which the filter fails
+        </Checkbox>
+      )}
+      <Curl of={call} />
       <ProblemNotice error={save.error} />
       {(save.isPending || save.isSuccess) && (
-        <div className={`notice ${save.isSuccess ? 'ok' : ''}`} role="status">
-          {save.isSuccess ? 'Saved' : 'Read'} {plural(count, 'record')}
+        <div className={`notice ${save.data ? 'ok' : ''}`} role="status">
+          {save.isPending
+            ? 'Reading…'
+            : save.data
+              ? 'Saved'
+              : 'The file is large. The downloads of your browser show whether it arrives whole.'}
         </div>
       )}
-      <HeldBackNotice topic={topic} />
+      {scope !== 'selection' && <HeldBackNotice topic={topic} />}
       <footer>
         <button type="button" className="button" onClick={close}>
           Close

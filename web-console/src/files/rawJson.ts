@@ -43,21 +43,3 @@ export function jsonErrorOf(json: string): string | undefined {
     return (error as Error).message;
   }
 }
-
-/** The elements of an array, a single value, or one value for each line. */
-export function valuesOf(text: string): string[] {
-  const whole = jsonErrorOf(text);
-  if (!whole) {
-    return text.trimStart().startsWith('[') ? parts(text) : splitValues(text);
-  }
-  const lines = text.split('\n').map((line) => line.trim());
-  const wrong = lines.findIndex((line) => line && jsonErrorOf(line));
-  if (wrong >= 0) {
-    throw new Error(
-      wrong === 0
-        ? `The file is not JSON: ${whole}`
-        : `Line ${wrong + 1} is not JSON: ${jsonErrorOf(lines[wrong] ?? '')}`,
-    );
-  }
-  return lines.filter(Boolean);
-}

@@ -11,7 +11,6 @@ import { EarlierReplay } from './EarlierReplay';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack } from './HeldBackNotice';
 import { type LogRecord, recordKey } from './incoming';
-import { originFilter, hasOrigins, originOf } from './origin';
 import { copyQuery, type Search } from './search';
 import { type CopyTotals, copyCall, useCopy } from './useCopy';
 import { schemaFormatsOf, useView } from './view';
@@ -30,7 +29,9 @@ interface CopyDialogProps {
 
 export function CopyDialog({ search, selected, listed, close }: CopyDialogProps) {
   const { topic } = search;
-  const [target, setTarget] = useState(() => originOf(selected.length > 0 ? selected : listed) ?? '');
+  const origins = [...new Set((selected.length > 0 ? selected : listed).map(({ origin }) => origin?.topic))];
+  const hasOrigins = origins.some(Boolean);
+  const [target, setTarget] = useState((origins.length === 1 && origins[0]) || '');
   const [view] = useView(topic);
   const [keepPartitions = target === topic, setKeepPartitions] = useState<boolean>();
   const [isOnlyOrigin, setOnlyOrigin] = useState(true);
@@ -40,12 +41,11 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
     .filter((record) => !skipped.some((each) => recordKey(each) === recordKey(record)))
     .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
     .map(({ partition, offset }) => ({ partition, offset }));
-  // A dead-letter topic may be shared, and the list shows only its newest records.
-  const origin = !isSelection && hasOrigins(listed) ? originFilter(target) : undefined;
+
   const others = skipped.map(({ partition, offset }) => `partition != ${partition} || offset != ${offset}`);
   const query = isSelection
     ? {}
-    : { ...copyQuery(search, isOnlyOrigin && origin, ...others), ...schemaFormatsOf(view) };
+    : { ...copyQuery(search, ...others), ...schemaFormatsOf(view), anyOrigin: !isOnlyOrigin || undefined };
   const request = { topic, query, body: { target, keepPartitions, ...(isSelection && { records }) } };
   const { copied, isRunning, error, start, stop, reset } = useCopy(request);
   const isRejected = error instanceof Failure && error.problem?.retriable === false;
@@ -73,9 +73,8 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
   return (
     <Dialog title="Send records to a topic" close={leave} submit={() => !isRunning && !isDone && start(false)} wide>
       <p>
-        Copies {what} of <strong>{topic}</strong>
-        {isOnlyOrigin && origin && ' that came from the target'}. The copies keep their keys, values and headers, and
-        get the current time. The originals stay.{times}
+        Copies {what} of <strong>{topic}</strong>. The copies keep their keys, values and headers, and get the current
+        time. The originals stay.{times}
       </p>
       <Field label="Target topic">
         <TopicInput
@@ -88,16 +87,16 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
         />
       </Field>
       <fieldset className="stack" disabled={isRunning || hasBegun} onChange={reset}>
-        {origin && (
+        {!isSelection && target !== topic && (hasOrigins || !isOnlyOrigin || Boolean(copied?.otherOrigins)) && (
           <Checkbox checked={isOnlyOrigin} change={setOnlyOrigin}>
-            Only the dead letters that came from {target || 'the target'}
+            Leave out dead letters of other topics than {target || 'the target'}
           </Checkbox>
         )}
         <Checkbox checked={keepPartitions} change={setKeepPartitions}>
-          Keep the partitions; otherwise {hasOrigins(listed) ? 'dead letters return to theirs' : 'the keys choose them'}
+          Keep the partitions; otherwise {hasOrigins ? 'dead letters return to theirs' : 'the keys choose them'}
         </Checkbox>
       </fieldset>
-      {origin && target && !hasBegun && <EarlierReplay target={target} />}
+      {hasOrigins && target && !hasBegun && <EarlierReplay target={target} />}
       <Curl of={copyCall(request)} />
       <div className="pinned">
         {copied && (hasBegun || copied.dryRun || copied.atEnd) && (
@@ -148,7 +147,8 @@ function CopyProgress({
   isFiltered: boolean;
   close: () => void;
 }) {
-  const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, progress } = of;
+  const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, otherOrigins = 0, progress } = of;
+  const filtered = progress.scanned - copied - otherOrigins;
   return (
     <>
       <div className={`notice ${atEnd ? 'ok' : isRunning ? '' : 'leader'}`} role="status">
@@ -156,9 +156,8 @@ function CopyProgress({
           {dryRun ? 'Would send' : 'Sent'} {plural(copied, 'record')}
           {!atEnd && ' so far'}
         </strong>
-        {atEnd && isFiltered && progress.scanned > copied && (
-          <span>Left out by the filters: {plural(progress.scanned - copied, 'record')}.</span>
-        )}
+        {atEnd && isFiltered && filtered > 0 && <span>Left out by the filters: {plural(filtered, 'record')}.</span>}
+        {otherOrigins > 0 && <span>Left out: {plural(otherOrigins, 'dead letter')} of other topics.</span>}
         {!atEnd && (
           <progress
             aria-label="Progress of the copy"

@@ -1,12 +1,11 @@
 import { api } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { duration } from '../ui/numbers';
-import { originFilter } from './origin';
 
 /** Replayed dead letters keep their headers, so their target shows whether anyone has replayed some before. */
 export function EarlierReplay({ target }: { target: string }) {
   const query = {
-    where: originFilter(target),
+    deadLetterOf: target,
     order: 'newest',
     maxRecords: 1,
     maxValueBytes: 1,
@@ -26,7 +25,7 @@ export function EarlierReplay({ target }: { target: string }) {
       {last
         ? `A dead letter was last replayed to ${target} ${duration(Math.max(0, Date.now() - (last.timestampMs ?? 0)))} ago. `
         : 'Dead letters stay after a replay. '}
-      To send none twice, select the new ones, or search from that time on.
+      To send none twice, send only those that have come since.
     </div>
   );
 }

@@ -117,10 +117,15 @@ function Messages({ topic }: { topic: string }) {
       </div>
       {search.latest && <LatestDialog topic={topic} initialKey={key} close={() => change({ latest: undefined })} />}
       <Suspense>
-        {search.file === 'load' && described.data && (
-          <LoadDialog topic={topic} partitions={described.data.partitions} close={() => change({ file: undefined })} />
+        {search.file === 'load' && <LoadDialog topic={topic} close={() => change({ file: undefined })} />}
+        {search.file === 'save' && (
+          <SaveDialog
+            search={{ ...read, preview }}
+            selected={[...selected.values()]}
+            listed={listed}
+            close={() => change({ file: undefined })}
+          />
         )}
-        {search.file === 'save' && <SaveDialog topic={topic} close={() => change({ file: undefined })} />}
       </Suspense>
       {search.produce && (
         <ProduceDialog topic={topic} close={() => change({ produce: undefined })} open={openProduced} />

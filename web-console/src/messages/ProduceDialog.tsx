@@ -20,8 +20,8 @@ import { useView } from './view';
 /** A stored record that the form starts with. Absent parts are null. */
 export interface Original {
   target: string;
-  /** Its partition in its own topic and, for a dead letter, in the topic that it came from. */
-  partitions: ReadonlyMap<string, number | undefined>;
+  /** As topic:partition:offset. The node encodes the new record as this one. */
+  address: string;
   key?: Draft;
   value?: Draft;
   headers: Schema['RecordHeader'][];
@@ -44,12 +44,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
   );
   const draftOf = (part: 'key' | 'value', example: string): Draft => {
     const format = inputFormatOf(view[part]);
-    const stored = original?.[part];
-    // A different target topic with schema validation uses its own schema.
-    const usesOwn = topic !== source && (schemas.data?.[part].validation ?? 'off') !== 'off';
-    return stored
-      ? { ...stored, schema: usesOwn ? undefined : stored.schema }
-      : { text: original || format !== 'text' ? '' : example, format };
+    return original?.[part] ?? { text: original || format !== 'text' ? '' : example, format };
   };
   const example = schemas.data?.value.exampleJson;
   const key = usePart('key', schemas.data?.key, draftOf('key', schemas.data?.key.exampleJson ?? ''));
@@ -59,24 +54,25 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
     draftOf('value', example ? pretty(example) : schemas.isPending ? '' : '{"hello":"world"}'),
   );
   const [tombstone, setTombstone] = useState(original !== undefined && !original.value);
-  const [
-    partition = original && key.text === (original.key?.text ?? '') ? String(original.partitions.get(topic) ?? '') : '',
-    setPartition,
-  ] = useState<string>();
+  const [partition, setPartition] = useState('');
   const [dropped, setDropped] = useState<number[]>([]);
   const [headerText, setHeaderText] = useState('');
   const added = parseHeaders(headerText);
   const headers = [...(original?.headers.filter((_, at) => !dropped.includes(at)) ?? []), ...added.headers];
   const hasKey = key.text !== '' || original?.key?.text === '';
   const mutation = useApiMutation<Schema['ProduceResult']>();
-  const call = produce(topic, [
-    {
-      ...(partition && { partition: Number(partition) }),
-      ...(hasKey && key.members),
-      ...(tombstone ? { value: null } : value.members),
-      ...(headers.length > 0 && { headers }),
-    },
-  ]);
+  const call = produce(
+    topic,
+    [
+      {
+        ...(partition && { partition: Number(partition) }),
+        ...(hasKey ? key.members : original && { key: null }),
+        ...(tombstone ? { value: null } : value.members),
+        ...((original || headers.length > 0) && { headers }),
+      },
+    ],
+    { ...key.query, ...value.query, original: original?.address },
+  );
   const invalid = { key: hasKey ? key.error : undefined, value: tombstone ? undefined : value.error };
   const rejected = fieldErrors(mutation.error instanceof Failure ? mutation.error.problem?.errors : []);
   const errorOf = (name: 'key' | 'value') =>
@@ -111,7 +107,7 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
             value={topic}
             change={(name) => {
               setTopic(name);
-              setPartition(undefined);
+              setPartition('');
             }}
           />
         </Field>
@@ -139,7 +135,12 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
         <Field label="Format of the key">{key.formatSelect}</Field>
         <Field label="Format of the value">{value.formatSelect}</Field>
         <Field label="Partition">
-          <Select label="Partition" value={partition} options={[['', 'By key'], ...partitions]} change={setPartition} />
+          <Select
+            label="Partition"
+            value={partition}
+            options={[['', original ? 'As the original, or by a new key' : 'By key'], ...partitions]}
+            change={setPartition}
+          />
         </Field>
       </div>
       {original?.headers.map(({ name, value: text, valueBase64: base64 }, at) => (
@@ -163,6 +164,11 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
       </Field>
       <Curl of={call} />
       <div className="pinned">
+        {!tombstone && value.warning && (
+          <div className="notice leader" role="status">
+            {value.warning}
+          </div>
+        )}
         {rejected.length === 0 && <ProblemNotice error={mutation.error} />}
         {stored?.offset !== undefined && (
           <div className="notice ok" role="status">

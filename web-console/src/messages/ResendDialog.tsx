@@ -1,13 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { run, send } from '../api/client';
-import { plain, rawItems, rawMembers } from '../files/rawJson';
+import { rawItems, rawMembers } from '../files/rawJson';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Dialog } from '../ui/Dialog';
 import { bytes } from '../ui/numbers';
 import { type Data, type Decoder, decode, editable } from './decoders';
 import { contentOf, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
 import { pretty } from './json';
-import { originOf, originPartition } from './origin';
 import { type Original, ProduceDialog } from './ProduceDialog';
 import type { Draft } from './usePart';
 import { schemaFormatsOf, useView, type View } from './view';
@@ -48,7 +47,9 @@ async function readOriginal(topic: string, listed: LogRecord, view: View): Promi
     );
   }
   const [[stored], json] = await Promise.all([
-    run(readOne(topic, listed, { keyFormat: 'base64', valueFormat: 'base64' })).then(({ records }) => records),
+    run(readOne(topic, listed, { keyFormat: 'base64', valueFormat: 'base64', origin: true })).then(
+      ({ records }) => records,
+    ),
     readJson(topic, listed, view),
   ]);
   if (stored?.offset !== listed.offset || json.get('offset') !== String(listed.offset)) {
@@ -56,17 +57,14 @@ async function readOriginal(topic: string, listed: LogRecord, view: View): Promi
   }
   const typed = (part: 'key' | 'value'): Draft | undefined => {
     const [text, id] = [json.get(part), json.get(`${part}SchemaId`)];
-    const message = plain(json.get(`${part}Message`)) ?? undefined;
+
     return text && id
-      ? { text: part === 'value' ? pretty(text) : text, format: 'text', schema: { id, message } }
+      ? { text: part === 'value' ? pretty(text) : text, format: 'text', original: { isDecoded: true } }
       : undefined;
   };
   return {
-    target: originOf([stored]) ?? topic,
-    partitions: new Map([
-      [originOf([stored]) ?? topic, originPartition(stored)],
-      [topic, stored.partition],
-    ]),
+    target: stored.origin?.topic ?? topic,
+    address: `${topic}:${recordKey(stored)}`,
     key: typed('key') ?? schemalessDraft(view.key, keyOf(stored), false),
     value: typed('value') ?? schemalessDraft(view.value, contentOf(stored), true),
     headers: stored.headers ?? [],
@@ -96,7 +94,7 @@ function schemalessDraft(decoder: Decoder, data: Data, isValue: boolean): Draft 
   return (
     shown && {
       ...(shown.decoder === 'text' ? editable(shown.text, isValue) : { text: shown.text, format: shown.decoder }),
-      schema: { id: '' },
+      original: { isDecoded: false },
     }
   );
 }

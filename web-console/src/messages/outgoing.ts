@@ -1,5 +1,4 @@
 import { api, type Call, type Schema } from '../api/client';
-import { jsonErrorOf } from '../files/rawJson';
 import { encode, type InputFormat, toBase64 } from './decoders';
 
 type Input = Schema['RecordInput'];
@@ -13,17 +12,17 @@ export class JsonText {
   }
 }
 
-/** Text that is not JSON is sent as a string. */
-export const jsonOrString = (text: string) => (jsonErrorOf(text) ? text : new JsonText(text));
-
-/** The members for a key or value that a user has typed. Text is sent as a string, which the node stores unchanged. */
+/** The members for a key or value that a user has typed. Text is sent as a string, unless it must stay bytes. */
 export function partOf(
   part: 'key' | 'value',
   format: InputFormat,
   text: string,
+  asBytes = false,
 ): { members: Record<string, string>; error?: string } {
   try {
-    return { members: format === 'text' ? { [part]: text } : { [`${part}Base64`]: toBase64(encode(format, text)) } };
+    return {
+      members: format === 'text' && !asBytes ? { [part]: text } : { [`${part}Base64`]: toBase64(encode(format, text)) },
+    };
   } catch (invalid) {
     return { members: {}, error: (invalid as Error).message };
   }
@@ -37,10 +36,10 @@ export function bodyOf({ records }: { records: Input[] }): string {
   return `{"records":[${records.map((record) => `{${members(record).join()}}`).join()}]}`;
 }
 
-export function produce(topic: string, records: Input[], coerce = false): Call<Schema['ProduceResult']> {
+export function produce(topic: string, records: Input[], query = {}): Call<Schema['ProduceResult']> {
   return (fetch) =>
     api.POST('/api/v1/topics/{topic}/records', {
-      params: { path: { topic }, query: { coerce: coerce || undefined } },
+      params: { path: { topic }, query },
       body: { records },
       bodySerializer: () => bodyOf({ records }),
       fetch,

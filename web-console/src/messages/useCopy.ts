@@ -9,7 +9,7 @@ const PAGE_TIMEOUT_MS = 60_000;
 
 export interface CopyRequest {
   topic: string;
-  query: ReturnType<typeof copyQuery> & ReturnType<typeof schemaFormatsOf>;
+  query: ReturnType<typeof copyQuery> & ReturnType<typeof schemaFormatsOf> & { anyOrigin?: true };
   body: Schema['CopySpec'];
 }
 
@@ -37,7 +37,7 @@ export function copyCall(
 }
 
 /** randomUUID is unavailable over plain HTTP to another machine. */
-const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+export const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** Copies page after page. A copy that was stopped or has failed continues without repeating a record. */
 export function useCopy(request: CopyRequest) {
@@ -97,6 +97,7 @@ function add(before: CopyTotals, page: Schema['CopyResult']): CopyTotals {
     copied: before.copied + page.copied,
     missedOffsets: before.missedOffsets + page.missedOffsets,
     heldBackOffsets: before.heldBackOffsets + page.heldBackOffsets,
+    otherOrigins: (before.otherOrigins ?? 0) + (page.otherOrigins ?? 0),
     progress: addProgress(before.progress, page.progress),
   };
 }

@@ -10,8 +10,8 @@ import { JsonText, partOf } from './outgoing';
 export interface Draft {
   text: string;
   format: InputFormat;
-  /** Absent for the newest schema of the topic; an empty id for none. */
-  schema?: { id: string; message?: string };
+  /** Present for a stored record. */
+  original?: { isDecoded: boolean };
 }
 
 const formats = [
@@ -23,7 +23,7 @@ const formats = [
 export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | undefined, draft: Draft) {
   const [text = draft.text, setText] = useState<string>();
   const [format = draft.format, setFormat] = useState<Draft['format']>();
-  const encoding = useEncoding(part, schema, draft.schema);
+  const encoding = useEncoding(part, schema, draft.original);
   const isJson = encoding.typed && format === 'text';
   const problem = isJson ? jsonErrorOf(text) : undefined;
   const input: { members: object; error?: string } = isJson
@@ -31,9 +31,13 @@ export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | u
         members: { [part]: problem ? text : new JsonText(rawItems(`[${text}]`).join()), ...encoding.members },
         error: problem && `Not valid JSON: ${problem}`,
       }
-    : partOf(part, format, text);
+    : partOf(part, format, text, encoding.isRaw);
+  const wasJson = draft.original && /^\s*[{[]/.test(draft.text) && !jsonErrorOf(draft.text);
+  const broken = wasJson && !isJson && format === draft.format && jsonErrorOf(text);
   return {
     ...input,
+    warning: broken ? `The original was JSON, but this is not: ${broken}` : undefined,
+    query: encoding.typed ? { encode: true, ...encoding.query } : {},
     text,
     setText,
     schemaFields: format === 'text' && encoding.fields,

@@ -43,6 +43,7 @@ export function useTail(
     ...filterQuery(filters),
     ...(hasFilters(filters) && { progress: 'true' }),
     ...preview,
+    origin: 'true',
     maxValueBytes: String(preview.maxValueBytes),
   })}`;
   useEffect(() => {

@@ -45,6 +45,7 @@ export const schemaFormatsOf = ({ key, value }: View) => ({
 /** Read parameters for record lists. The node truncates values, so that no record is too large for the browser. */
 export const previewOf = (view: View) => ({
   ...formatsOf(view),
+  origin: true,
   maxValueBytes: view.fields.length > 0 ? 16_384 : 2_048,
 });
 

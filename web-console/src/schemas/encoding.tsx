@@ -10,43 +10,60 @@ export const useTopicSchemas = (topic: string, everyMs: number | false = false) 
     { everyMs },
   );
 
-/** Lets a form choose the schema that encodes its keys or values. Starts with `first`, or the newest one of the topic. */
+const NONE = 'none';
+
+/**
+ * Lets a form override how the node encodes its keys or values.
+ *
+ * @param original of an edited record: whether that part was decoded
+ */
 export function useEncoding(
   part: 'key' | 'value',
   schema: Schema['TopicSchema'] = { validation: 'off' },
-  first?: { id: string; message?: string },
+  original?: { isDecoded: boolean },
 ) {
-  const newest = String(schema.id ?? '');
-  const [id = first?.id ?? newest, setId] = useState<string>();
-  const [message, setMessage] = useState(first?.message ?? '');
-  const validated = schema.validation !== 'off';
-  const typed = validated || id !== '';
+  const [version, setVersion] = useState('');
+  const [message, setMessage] = useState('');
+  const { subject = '', id, messages = [] } = schema;
+  const versions = useApiQuery(
+    ['subject', subject, 'live versions'],
+    (fetch) => api.GET('/subjects/{subject}/versions', { params: { path: { subject } }, fetch }),
+    { everyMs: false, enabled: id !== undefined },
+  );
+  const isRequired = schema.validation !== 'off';
+  const typed = version ? version !== NONE : (original?.isDecoded ?? (isRequired || id !== undefined));
   const name = part === 'key' ? 'Key' : 'Value';
-  const messages = schema.messages ?? [];
-  const origin = newest
-    ? `${newest} is version ${schema.version} of ${schema.subject}`
-    : validated
-      ? 'This topic requires a registered schema'
-      : 'The topic has no schema of its own';
+  const automatic = ['', original ? 'As the original' : 'Automatic'] as const;
+  const options = [
+    automatic,
+    ...(versions.data ?? []).toReversed().map((each) => [String(each), `Version ${each}`] as const),
+    ...(isRequired ? [] : [[NONE, 'None: store the text'] as const]),
+  ];
   return {
     /** Whether the node expects JSON and encodes it. */
     typed,
+    isRaw: version === NONE,
+    /** Parameters of the request. */
+    query: version === NONE ? { encode: false } : version ? { [`${part}Version`]: version } : {},
     /** Members for a record that has this part. */
-    members: {
-      ...(id && { [`${part}SchemaId`]: Number(id) }),
-      ...(typed && message && { [`${part}Message`]: message }),
-    },
-    fields: (validated || newest !== '' || Boolean(first?.id)) && (
+    members: typed && message ? { [`${part}Message`]: message } : {},
+    fields: (isRequired || id !== undefined) && (
       <div className="pair">
-        <Field label={`${name} schema id`} hint={validated ? origin : `${origin}. Leave empty to store plain text`}>
-          <Input type="number" min={0} value={id} change={setId} />
-        </Field>
+        {subject ? (
+          <Field label={`${name} schema`} hint={`Of ${subject}`}>
+            <Select label={`${name} schema`} value={version} options={options} change={setVersion} />
+          </Field>
+        ) : (
+          <Field label={`${name} message`} hint="The full name of the record, which selects its subject">
+            <Input value={message} placeholder={original && automatic[1]} change={setMessage} />
+          </Field>
+        )}
         {typed && messages.length > 1 && (
           <Field label={`${name} message`}>
             <Select
               label={`${name} message`}
               value={message}
-              options={messages.map((each, at) => [at === 0 ? '' : each, each] as const)}
+              options={[automatic, ...messages.map((each) => [each, each] as const)]}
               change={setMessage}
             />
           </Field>

@@ -132,6 +132,15 @@ final class OptionSamples {
             Map.entry("produce --rename", "PlainJsonIT"),
             Map.entry("produce --drop", "PlainJsonIT"),
             Map.entry("produce --decimal-point", "PlainJsonIT"),
+            Map.entry("produce --decimal-separator", "FilesIT"),
+            Map.entry("produce --date-order", "FilesIT"),
+            Map.entry("produce --time-zone", "FilesIT"),
+            Map.entry("produce --resume", "FilesIT"),
+            Map.entry("produce --raw", "EditedRecordsIT"),
+            Map.entry("produce --original", "EditedRecordsIT"),
+            Map.entry("topic copy --any-origin", "DeadLettersIT"),
+            Map.entry("group reset --allow-skip", "EverydayActionsIT"),
+            Map.entry("group delete-offsets", "EverydayActionsIT"),
             Map.entry("produce --null", "PlainJsonIT"),
             Map.entry("search --reader-version", "PlainJsonIT"),
             Map.entry("consume --reader-version", "PlainJsonIT"),
@@ -220,7 +229,9 @@ final class OptionSamples {
                     + ",\"offset\":0,\"key\":\"d\",\"value\":\"é\"}\n{\"partition\":0,\"offset\":1,\"value\":\"\"}\n";
         }
         if (options.contains("--repartition")) {
-            return ("topic,partition,offset,timestamp,key,value,headers,tombstone,keyBase64,valueBase64" + "\n").repeat(2) + ",1,0,,\"d\",é,,,,\n";
+            return ("topic,partition,offset,timestamp,key,value,headers,tombstone,keyBase64,valueBase64" + "\n")
+                            .repeat(2)
+                    + ",1,0,,\"d\",é,,,,\n";
         }
         if (options.matches(".*(=csv|=tsv|--delimiter|--header-line|--columns|--no-quotes).*")) {
             return options.contains("=tsv") ? "id\ta;b\nid\tc;d\n\"k\"\té;f\ng;h\n" : "id;a,b\nid;c,d\n\"k\";é,f\n";

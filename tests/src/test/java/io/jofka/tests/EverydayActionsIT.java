@@ -146,6 +146,32 @@ class EverydayActionsIT {
     }
 
     @Test
+    void aRewindSkipsRecordsOnlyIfThatIsAllowed(@TempDir Path folder) {
+        hourly("behind", 1, 5);
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.run("group reset slow --topic behind --to earliest").ok();
+        JsonNode listed = api.get("/groups?lag=true").json().findParents("name").stream()
+                .filter(group -> group.get("name").asText().equals("slow"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(listed.findValue("lagSeconds").asLong(), greaterThan(4 * HOUR_MS / 1_000));
+        assertThat(cli.run("group reset slow --to 1h").failed(1), containsString("--allow-skip"));
+        cli.run("group reset slow --to 1h --allow-skip").ok();
+        assertThat(api.get("/groups/slow/offsets").json().findValuesAsText("offset"), contains("4"));
+    }
+
+    @Test
+    void theOffsetsOfOneTopicAreDeleted(@TempDir Path folder) {
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        hourly("left", 1, 1);
+        hourly("still-read", 1, 1);
+        cli.run("group reset moved --topic left --topic still-read --to earliest")
+                .ok();
+        cli.run("group delete-offsets moved left").ok();
+        assertThat(api.get("/groups/moved/offsets").json().findValuesAsText("topic"), contains("still-read"));
+    }
+
+    @Test
     void aTopicIsEmptiedUnlessItIsOnlyCompacted(@TempDir Path folder) {
         hourly("emptied", 3, 2);
         EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);

@@ -9,8 +9,20 @@ package io.jofka.api.model;
  * @param otherOrigins dead letters that were left out because they name another topic than the target
  */
 public record CopyResult(
-        int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets, int otherOrigins) {
-    public CopyResult(int copied, String cursor, boolean atEnd, SearchProgress progress, long missedOffsets, long heldBackOffsets) {
+        int copied,
+        String cursor,
+        boolean atEnd,
+        SearchProgress progress,
+        long missedOffsets,
+        long heldBackOffsets,
+        int otherOrigins) {
+    public CopyResult(
+            int copied,
+            String cursor,
+            boolean atEnd,
+            SearchProgress progress,
+            long missedOffsets,
+            long heldBackOffsets) {
         this(copied, cursor, atEnd, progress, missedOffsets, heldBackOffsets, 0);
     }
 }

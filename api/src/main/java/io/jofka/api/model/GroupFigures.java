@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lagSeconds the age of the oldest unread record; only in a list that asks for the lag
  */
-public record GroupFigures(@Nullable Long lagRecords, @Nullable Long lagChange, @Nullable Long lagSeconds) {
+public record GroupFigures(
+        @Nullable Long lagRecords,
+        @Nullable Long lagChange,
+        @Nullable Long lagSeconds) {
     public GroupFigures(@Nullable Long lagRecords, @Nullable Long lagChange) {
         this(lagRecords, lagChange, null);
     }

@@ -1,8 +1,9 @@
 package io.jofka.api.model;
 
+import io.jofka.api.fault.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.jofka.api.fault.Problem;
+
 /**
  * A file that was loaded, or would be.
  *

@@ -13,8 +13,14 @@ public record OffsetReset(
         @Nullable Long shiftBy,
         @Nullable List<String> topics,
         @Nullable List<FetchPosition> offsets,
-        @Nullable List<Integer> partitions, @Nullable Boolean allowSkip) {
-    public OffsetReset(@Nullable String to, @Nullable Long shiftBy, @Nullable List<String> topics, @Nullable List<FetchPosition> offsets, @Nullable List<Integer> partitions) {
+        @Nullable List<Integer> partitions,
+        @Nullable Boolean allowSkip) {
+    public OffsetReset(
+            @Nullable String to,
+            @Nullable Long shiftBy,
+            @Nullable List<String> topics,
+            @Nullable List<FetchPosition> offsets,
+            @Nullable List<Integer> partitions) {
         this(to, shiftBy, topics, offsets, partitions, null);
     }
 

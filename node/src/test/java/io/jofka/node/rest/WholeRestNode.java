@@ -1,6 +1,5 @@
 package io.jofka.node.rest;
 
-import java.nio.file.Path;
 import io.jofka.node.admin.Admin;
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.common.NoNetwork;
@@ -23,6 +22,7 @@ import io.jofka.node.transactions.Transactions;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
 import io.jofka.node.transactions.rest.MemoryTransactions;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,7 +58,12 @@ public final class WholeRestNode extends RestNode {
         log.admitting(transactions::admit);
         live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork(), _ -> false);
         with(BEANS, _ -> {
-            Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0, Path.of(System.getProperty("java.io.tmpdir")));
+            Records records = new Records(
+                    platform,
+                    extensions,
+                    IdempotencyConfig.defaults(),
+                    () -> 0,
+                    Path.of(System.getProperty("java.io.tmpdir")));
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);

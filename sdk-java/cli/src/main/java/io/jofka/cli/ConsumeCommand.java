@@ -86,7 +86,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        
+
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
         Usage.rejectIf(
                 !group.isEmpty() && partitions != null,
@@ -97,7 +97,7 @@ final class ConsumeCommand implements Callable<Integer> {
                 .from(start.atEnd() ? ConsumerConfig.From.LATEST : ConsumerConfig.From.EARLIEST)
                 .maxRecords((int) Math.min(most, 500));
         try (RecordOutput out = output.open(main, false, readerVersion, new PlainRecords(main, readerVersion)::of);
-Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
+                Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
             StartPosition reading = new StartPosition(consumer, main);
             if (group.isEmpty()) {
@@ -175,7 +175,7 @@ Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes
         boolean ended = false;
         long sinceNanos = System.nanoTime();
         while (left > 0 && !ended && !main.interruption().requested()) {
-            
+
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(WAIT);
             List<ConsumerRecord<byte[], byte[]>> wanted = records.subList(0, (int) Math.min(left, records.size()));
             main.out().records(out.bytes(wanted));

@@ -1,11 +1,11 @@
 package io.jofka.cli;
 
-import java.util.List;
-import java.util.Optional;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.KeyLookup;
 import io.jofka.sdk.Serde;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,6 +66,5 @@ final class GetCommand implements Callable<Integer> {
                         ExitCode.NOT_FOUND,
                         "The key '" + key + "' is not in " + topic + ", or has been deleted.",
                         null));
-        
     }
 }

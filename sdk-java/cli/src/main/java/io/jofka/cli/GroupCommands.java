@@ -1,8 +1,5 @@
 package io.jofka.cli;
 
-import java.util.stream.Collectors;
-import io.jofka.sdk.error.ProblemException;
-import java.util.Set;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
@@ -17,9 +14,12 @@ import io.jofka.api.model.PartitionLag;
 import io.jofka.cli.StartOffset.Span;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.admin.GroupAdmin;
+import io.jofka.sdk.error.ProblemException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -65,8 +65,17 @@ final class GroupCommands {
                         text("TYPE", Group::type),
                         text("STATE", Group::state),
                         number("MEMBERS", Group::members),
-number("LAG", group -> group.figures() == null ? null : group.figures().lagRecords()),
-number("LAG SECONDS", group -> group.figures() == null ? null : group.figures().lagSeconds())); }
+                        number(
+                                "LAG",
+                                group -> group.figures() == null
+                                        ? null
+                                        : group.figures().lagRecords()),
+                        number(
+                                "LAG SECONDS",
+                                group -> group.figures() == null
+                                        ? null
+                                        : group.figures().lagSeconds()));
+    }
 
     @Command(description = "Show a group, its members, and its lag in each partition.")
     void describe(@Parameters(paramLabel = GROUP) String group) {
@@ -95,7 +104,8 @@ number("LAG SECONDS", group -> group.figures() == null ? null : group.figures().
                         number("PARTITION", PartitionLag::partition),
                         number("COMMITTED", PartitionLag::committedOffset),
                         number("END", PartitionLag::endOffset),
-                        number("LAG", PartitionLag::lagRecords), number("LAG SECONDS", PartitionLag::lagSeconds),
+                        number("LAG", PartitionLag::lagRecords),
+                        number("LAG SECONDS", PartitionLag::lagSeconds),
                         text("MEMBER", PartitionLag::member));
     }
 
@@ -115,27 +125,37 @@ number("LAG SECONDS", group -> group.figures() == null ? null : group.figures().
                             description = "Only this partition of the one topic; can be repeated.")
                     @Nullable
                     List<Integer> partitions,
-            @Option(names = "--allow-skip", description = "Let a reset to a time skip unread records, if the group is further behind.") boolean allowsSkip,
-@Option(names = "--dry-run", description = "Only show what would change.") boolean dryRun) {
+            @Option(
+                            names = "--allow-skip",
+                            description = "Let a reset to a time skip unread records, if the group is further behind.")
+                    boolean allowsSkip,
+            @Option(names = "--dry-run", description = "Only show what would change.") boolean dryRun) {
         Usage.rejectIf(
                 partitions != null && (topics == null || topics.size() != 1), "--partition needs exactly one --topic");
         String to = target(group, target.to, topics);
-boolean isTime = to != null && !to.matches("earliest|latest|-?\\d+");
-Usage.rejectIf(allowsSkip && !isTime, "--allow-skip is only for a time; an offset, a shift and latest say what they skip");
-OffsetReset reset = new OffsetReset(to, target.shiftBy, topics, null, partitions, allowsSkip || !isTime);
-OffsetResetResult result;
-try {
-    result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
-} catch (ProblemException rejected) {
-    throw new StoppedException(ExitCode.of(rejected), Main.errorMessage(rejected).replace("set allowSkip", "add --allow-skip"), rejected);
-}
+        boolean isTime = to != null && !to.matches("earliest|latest|-?\\d+");
+        Usage.rejectIf(
+                allowsSkip && !isTime,
+                "--allow-skip is only for a time; an offset, a shift and latest say what they skip");
+        OffsetReset reset = new OffsetReset(to, target.shiftBy, topics, null, partitions, allowsSkip || !isTime);
+        OffsetResetResult result;
+        try {
+            result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
+        } catch (ProblemException rejected) {
+            throw new StoppedException(
+                    ExitCode.of(rejected),
+                    Main.errorMessage(rejected).replace("set allowSkip", "add --allow-skip"),
+                    rejected);
+        }
         main.out()
                 .list(
                         result.moves(),
                         text("TOPIC", OffsetMove::topic),
                         number("PARTITION", OffsetMove::partition),
                         number("FROM", OffsetMove::from),
-                        number("TO", OffsetMove::to), number("REPEATED", OffsetMove::repeated), number("SKIPPED", OffsetMove::skipped));
+                        number("TO", OffsetMove::to),
+                        number("REPEATED", OffsetMove::repeated),
+                        number("SKIPPED", OffsetMove::skipped));
     }
 
     /** Resolves {@code to}. If no partition has a number as an offset, it must be a time, or it is rejected. */
@@ -165,7 +185,8 @@ try {
     void deleteOffsets(
             @Parameters(index = "0", paramLabel = GROUP) String group,
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "TOPIC") List<String> topics) {
-        Set<String> committed = groups().offsets(group).stream().map(GroupOffset::topic).collect(Collectors.toSet());
+        Set<String> committed =
+                groups().offsets(group).stream().map(GroupOffset::topic).collect(Collectors.toSet());
         topics.forEach(topic -> Usage.rejectIf(!committed.contains(topic), group + " has no offsets of " + topic));
         groups().deleteOffsets(group, topics);
         main.out().printMessage("Deleted the offsets of " + String.join(", ", topics) + " in " + group + ".");

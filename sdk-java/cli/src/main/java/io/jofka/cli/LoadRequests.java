@@ -1,20 +1,21 @@
 package io.jofka.cli;
 
-import java.nio.ByteBuffer;
-import java.io.EOFException;
 import io.jofka.api.fault.Fault;
-import java.nio.file.Files;
+import io.jofka.api.model.LoadResult;
+import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
+import io.jofka.sdk.http.Nodes;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import io.jofka.sdk.error.JofkaException;
-import io.jofka.api.model.LoadResult;
-import java.util.regex.Matcher;
-import io.jofka.sdk.http.Nodes;
-import java.util.Optional;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import io.jofka.sdk.error.ProblemException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+
 /** Sends the input of one {@code produce} command to the cluster, and turns its answers into notes and errors. */
 final class LoadRequests {
     private static final String ANY_TYPE = "application/octet-stream";
@@ -31,7 +32,14 @@ final class LoadRequests {
     private long stored;
 
     /** @param id with the number of a request, its idempotency key */
-    LoadRequests(Main main, Nodes nodes, Progress progress, String topic, LoadOptions options, String id, boolean canResume) {
+    LoadRequests(
+            Main main,
+            Nodes nodes,
+            Progress progress,
+            String topic,
+            LoadOptions options,
+            String id,
+            boolean canResume) {
         this.main = main;
         this.nodes = nodes;
         this.progress = progress;
@@ -56,11 +64,18 @@ final class LoadRequests {
     }
 
     void check(Path file) throws IOException {
-        send(file.toString(), request(new Part(file.toString(), 1, Optional.empty()), "&dryRun=true").body(ANY_TYPE, upload(file)), true);
+        send(
+                file.toString(),
+                request(new Part(file.toString(), 1, Optional.empty()), "&dryRun=true")
+                        .body(ANY_TYPE, upload(file)),
+                true);
     }
 
     void load(Path file) throws IOException {
-        send(file.toString(), request(new Part(file.toString(), 1, Optional.empty()), "").body(ANY_TYPE, upload(file)), false);
+        send(
+                file.toString(),
+                request(new Part(file.toString(), 1, Optional.empty()), "").body(ANY_TYPE, upload(file)),
+                false);
     }
 
     /** Stores the whole records at the start of these bytes. Without bytes, it only checks the topic and the options. */
@@ -76,15 +91,19 @@ final class LoadRequests {
     private HttpRequest request(Part part, String more) {
         return HttpRequest.of(
                 "POST",
-                "/api/v1/topics/" + HttpRequest.encoded(topic) + "/records/file?" + options.query(part.format()) + more + "&firstLine="
-                        + part.firstLine() + "&name=" + HttpRequest.encoded(part.name().replaceFirst(".*[/\\\\]", "")));
+                "/api/v1/topics/" + HttpRequest.encoded(topic) + "/records/file?" + options.query(part.format()) + more
+                        + "&firstLine=" + part.firstLine() + "&name="
+                        + HttpRequest.encoded(part.name().replaceFirst(".*[/\\\\]", "")));
     }
 
     private LoadResult send(String name, HttpRequest request, boolean storesNothing) {
-        HttpRequest keyed = options.isIdempotent() && !storesNothing ? request.header("Idempotency-Key", id + "." + requests++) : request;
+        HttpRequest keyed = options.isIdempotent() && !storesNothing
+                ? request.header("Idempotency-Key", id + "." + requests++)
+                : request;
         LoadResult result;
         try {
-            result = nodes.call(options.isIdempotent() || storesNothing ? keyed.asRepeatable() : keyed).as(LoadResult.class);
+            result = nodes.call(options.isIdempotent() || storesNothing ? keyed.asRepeatable() : keyed)
+                    .as(LoadResult.class);
         } catch (JofkaException failed) {
             throw stopped(name, failed, failed.isOutcomeUnknown() && !storesNothing);
         }
@@ -100,21 +119,38 @@ final class LoadRequests {
     }
 
     private StoppedException stopped(String name, JofkaException cause, boolean isUnknown) {
-        Fault fault = cause instanceof ProblemException rejected ? rejected.problem().fault().orElse(Fault.INTERNAL) : Fault.INTERNAL;
-        String detail = cause instanceof ProblemException rejected ? LoadOptions.withOptions(rejected.problem().detail()) : "";
+        Fault fault = cause instanceof ProblemException rejected
+                ? rejected.problem().fault().orElse(Fault.INTERNAL)
+                : Fault.INTERNAL;
+        String detail = cause instanceof ProblemException rejected
+                ? LoadOptions.withOptions(rejected.problem().detail())
+                : "";
         boolean isOfInput = fault == Fault.INVALID_BODY || fault == Fault.RECORD_TOO_LARGE;
         String why = detail.startsWith("Line ")
                 ? detail.replaceFirst("^Line (\\d+):", "line $1 of " + Matcher.quoteReplacement(name) + ":")
-                : isOfInput || fault == Fault.INVALID_RECORD ? name + ": " + detail : fault == Fault.INVALID_PARAMETER ? detail : Main.errorMessage(cause);
+                : isOfInput || fault == Fault.INVALID_RECORD
+                        ? name + ": " + detail
+                        : fault == Fault.INVALID_PARAMETER ? detail : Main.errorMessage(cause);
         if (isUnknown) {
-            String advice = canResume ? " To store the rest, repeat the command with --resume " + id : " Some of the records may be stored.";
-            String reason = main.interruption().requested() ? "The load was interrupted." : why.replaceFirst(" To store the rest, .*", "");
-            return new StoppedException(main.interruption().requested() ? ExitCode.INTERRUPTED : ExitCode.UNKNOWN, reason + advice, cause);
+            String advice = canResume
+                    ? " To store the rest, repeat the command with --resume " + id
+                    : " Some of the records may be stored.";
+            String reason = main.interruption().requested()
+                    ? "The load was interrupted."
+                    : why.replaceFirst(" To store the rest, .*", "");
+            return new StoppedException(
+                    main.interruption().requested() ? ExitCode.INTERRUPTED : ExitCode.UNKNOWN, reason + advice, cause);
         } else if (stored > 0) {
-            String before = stored == 1 ? "The record before it was stored." : "The " + NumberFormat.of(stored, "record") + " before it were stored.";
-            return new StoppedException(ExitCode.PARTLY, why + " " + before + (canResume ? " To store the rest, add --resume " + id : ""), cause);
+            String before = stored == 1
+                    ? "The record before it was stored."
+                    : "The " + NumberFormat.of(stored, "record") + " before it were stored.";
+            return new StoppedException(
+                    ExitCode.PARTLY,
+                    why + " " + before + (canResume ? " To store the rest, add --resume " + id : ""),
+                    cause);
         }
-        ExitCode code = isOfInput ? ExitCode.INPUT : fault == Fault.INVALID_PARAMETER ? ExitCode.USAGE : ExitCode.of(cause);
+        ExitCode code =
+                isOfInput ? ExitCode.INPUT : fault == Fault.INVALID_PARAMETER ? ExitCode.USAGE : ExitCode.of(cause);
         return new StoppedException(code, why + (fault == Fault.INVALID_RECORD ? " Nothing was stored." : ""), cause);
     }
 
@@ -136,7 +172,8 @@ final class LoadRequests {
                         }
                         out.write(bytes);
                         sent += bytes.length;
-                        progress.show(sent, size, sent < size ? "bytes" : "bytes sent; the node checks and stores them");
+                        progress.show(
+                                sent, size, sent < size ? "bytes" : "bytes sent; the node checks and stores them");
                     }
                 }
             }

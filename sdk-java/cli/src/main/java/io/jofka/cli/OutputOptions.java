@@ -1,12 +1,12 @@
 package io.jofka.cli;
 
-import java.io.ByteArrayOutputStream;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.http.HttpRequest;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,31 +25,41 @@ final class OutputOptions {
             names = "--columns",
             paramLabel = "NAME",
             split = ",",
-            description = "Print these members of JSON values as CSV; also _timestamp, _partition, _offset, _key, _value, _headers and _topic.")
+            description =
+                    "Print these members of JSON values as CSV; also _timestamp, _partition, _offset, _key, _value, _headers and _topic.")
     private @Nullable List<String> columns;
 
     @Option(names = "--raw", description = "Print keys and values with a schema as they are stored, not as plain JSON.")
     private boolean isRaw;
 
-    @Option(names = "--spreadsheet", description = "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text.")
+    @Option(
+            names = "--spreadsheet",
+            description =
+                    "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text.")
     private boolean isForSpreadsheet;
 
     /**
      * @param decodesJson whether {@code --output json} has plain JSON instead of the stored bytes
      * @param prepare applied to the records that this command prints itself
      */
-    RecordOutput open(Main main, boolean decodesJson, Optional<String> readerVersion, UnaryOperator<List<ConsumerRecord<byte[], byte[]>>> prepare) {
+    RecordOutput open(
+            Main main,
+            boolean decodesJson,
+            Optional<String> readerVersion,
+            UnaryOperator<List<ConsumerRecord<byte[], byte[]>>> prepare) {
         Usage.rejectIf(
                 main.out().json() && (columns != null || (format != null && !format.equals("json"))),
                 "--output json excludes other formats");
         Usage.rejectIf(
                 columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
         boolean isCsv = columns != null || "csv".equals(format);
-        boolean isDump = columns == null && (isCsv || "json".equals(format) || (main.out().json() && !decodesJson));
+        boolean isDump = columns == null
+                && (isCsv || "json".equals(format) || (main.out().json() && !decodesJson));
         Usage.rejectIf(isRaw && isDump, "--format json and csv always have the stored bytes, so they exclude --raw");
         Usage.rejectIf(isForSpreadsheet && !isCsv, "--spreadsheet is only for --format csv and --columns");
         Usage.rejectIf(
-                readerVersion.isPresent() && (isRaw || isDump) && !decodesJson, "--raw and dumps have the stored bytes, so they exclude --reader-version");
+                readerVersion.isPresent() && (isRaw || isDump) && !decodesJson,
+                "--raw and dumps have the stored bytes, so they exclude --reader-version");
         if (!isWrittenByNode(main)) {
             RecordFormat template = RecordFormat.of(Objects.requireNonNullElse(format, "value"));
             return records -> {
@@ -61,7 +71,9 @@ final class OutputOptions {
         String query = "type=" + (isCsv ? "csv" : "json") + "&raw=" + (isRaw || isDump)
                 + (columns == null ? "" : "&columns=" + HttpRequest.encoded(String.join(",", columns)))
                 + (isForSpreadsheet ? "&spreadsheet=true" : "")
-                + readerVersion.map(version -> "&readerVersion=" + HttpRequest.encoded(version)).orElse("");
+                + readerVersion
+                        .map(version -> "&readerVersion=" + HttpRequest.encoded(version))
+                        .orElse("");
         return new SavedRecords(main, main.nodes(), query, isCsv, Objects.requireNonNullElse(columns, List.of()));
     }
 

@@ -1,8 +1,5 @@
 package io.jofka.cli;
 
-import java.util.concurrent.atomic.AtomicReference;
-import io.jofka.sdk.error.JofkaException;
-import org.jspecify.annotations.Nullable;
 import io.jofka.api.batch.Compression;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
@@ -11,10 +8,13 @@ import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
+import io.jofka.sdk.error.JofkaException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,7 +77,12 @@ final class PerfCommands {
             stats = new PerfStats(progress, records);
             AtomicReference<@Nullable JofkaException> failed = new AtomicReference<>();
             long start = System.nanoTime();
-            for (long i = 0; i < records && failed.get() == null && !main.interruption().requested(); i++) { if (rate > 0) { awaitTurn(start + i * 1_000_000_000 / rate); }
+            for (long i = 0;
+                    i < records && failed.get() == null && !main.interruption().requested();
+                    i++) {
+                if (rate > 0) {
+                    awaitTurn(start + i * 1_000_000_000 / rate);
+                }
                 long sent = System.nanoTime();
                 producer.send(new ProducerRecord<>(topic, null, value), (place, failure) -> {
                     if (failure == null) {
@@ -90,9 +95,9 @@ final class PerfCommands {
             }
             producer.flush();
             JofkaException failure = failed.get();
-if (failure != null) {
-throw failure;
-}
+            if (failure != null) {
+                throw failure;
+            }
         }
         report(stats, true);
     }

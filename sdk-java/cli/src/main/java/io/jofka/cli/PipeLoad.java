@@ -1,20 +1,21 @@
 package io.jofka.cli;
 
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.Arrays;
-import java.util.concurrent.BlockingQueue;
+import io.jofka.api.model.LoadResult;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import io.jofka.api.model.LoadResult;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Sends an input that may never end, such as a pipe, in parts. The node takes the whole records at the start of each part, and the
  * rest is sent again with the next one. An input of which it takes nothing, such as CSV, is read to its end first.
@@ -115,7 +116,8 @@ final class PipeLoad {
         if (lines > 0) {
             part = new LoadRequests.Part(part.name(), part.firstLine() + lines, Optional.of(result.format()));
         }
-        buffer.position(Math.toIntExact(Objects.requireNonNullElse(result.bytes(), 0L))).compact();
+        buffer.position(Math.toIntExact(Objects.requireNonNullElse(result.bytes(), 0L)))
+                .compact();
     }
 
     private void sendRest() throws IOException, InterruptedException {

@@ -1,21 +1,22 @@
 package io.jofka.cli;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
+import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Mixin;
-import io.jofka.sdk.http.Nodes;
-import picocli.CommandLine.Option;
 import java.util.Optional;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
 @Command(
         name = "produce",
         description =
@@ -43,7 +44,10 @@ final class ProduceCommand implements Callable<Integer> {
     @Mixin
     private LoadOptions options = new LoadOptions();
 
-    @Option(names = "--resume", paramLabel = "ID", description = "Store the rest of the files of a command that has stopped and printed this id.")
+    @Option(
+            names = "--resume",
+            paramLabel = "ID",
+            description = "Store the rest of the files of a command that has stopped and printed this id.")
     private Optional<String> resumed = Optional.empty();
 
     @Override

@@ -41,7 +41,7 @@ final class RecordCopy {
     private long failed;
     private long missed;
     private long heldBack;
-private long otherOrigins;
+    private long otherOrigins;
     private @Nullable String firstFailure;
 
     /** The result for {@code --output json}. */
@@ -49,7 +49,8 @@ private long otherOrigins;
 
     ExitCode run(Main main, String topic, String target, Map<String, String> filters) {
         Usage.rejectIf(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
-Usage.rejectIf(!selected.isEmpty() && takesAnyOrigin, "--record copies any record, so it excludes --any-origin");
+        Usage.rejectIf(
+                !selected.isEmpty() && takesAnyOrigin, "--record copies any record, so it excludes --any-origin");
         CopySpec spec = new CopySpec(
                 target,
                 selected.isEmpty()
@@ -91,9 +92,9 @@ Usage.rejectIf(!selected.isEmpty() && takesAnyOrigin, "--record copies any recor
             parameters.put("cursor", next);
         });
         if (takesAnyOrigin) {
-parameters.put("anyOrigin", "true");
-}
-parameters.put("dryRun", Boolean.toString(dryRun));
+            parameters.put("anyOrigin", "true");
+        }
+        parameters.put("dryRun", Boolean.toString(dryRun));
         return parameters;
     }
 
@@ -104,7 +105,7 @@ parameters.put("dryRun", Boolean.toString(dryRun));
         failed += page.progress().failed();
         missed += page.missedOffsets();
         heldBack += page.heldBackOffsets();
-otherOrigins += page.otherOrigins();
+        otherOrigins += page.otherOrigins();
         firstFailure = firstFailure == null ? page.progress().firstFailure() : firstFailure;
     }
 
@@ -133,8 +134,9 @@ otherOrigins += page.otherOrigins();
                     + ", which waited for open transactions.");
         }
         if (otherOrigins > 0) {
-main.warn("The copy leaves out " + NumberFormat.of(otherOrigins, "dead letter") + " of other topics than " + target + "; --any-origin includes those.");
-}
-return missed > 0 || (copied == 0 && failed + otherOrigins > 0) ? ExitCode.INPUT : ExitCode.DONE;
+            main.warn("The copy leaves out " + NumberFormat.of(otherOrigins, "dead letter") + " of other topics than "
+                    + target + "; --any-origin includes those.");
+        }
+        return missed > 0 || (copied == 0 && failed + otherOrigins > 0) ? ExitCode.INPUT : ExitCode.DONE;
     }
 }

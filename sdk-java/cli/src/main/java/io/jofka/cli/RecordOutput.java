@@ -2,6 +2,7 @@ package io.jofka.cli;
 
 import io.jofka.sdk.ConsumerRecord;
 import java.util.List;
+
 /** Prints pages of records. */
 interface RecordOutput extends AutoCloseable {
     /** What comes before the first record of this topic. */

@@ -1,14 +1,15 @@
 package io.jofka.cli;
 
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import io.jofka.sdk.ConsumerRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
-import java.util.List;
 import io.jofka.sdk.http.Nodes;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * Has a node write records as CSV or JSON, which it reads again for this.
  *
@@ -31,13 +32,15 @@ record SavedRecords(Main main, Nodes nodes, String query, boolean isCsv, List<St
         int first = 0;
         for (int next = 1; next <= records.size(); next++) {
             ConsumerRecord<?, ?> last = records.get(next - 1);
-            ConsumerRecord<?, ?> after = next < records.size() && records.get(next).topic().equals(last.topic()) ? records.get(next) : null;
+            ConsumerRecord<?, ?> after =
+                    next < records.size() && records.get(next).topic().equals(last.topic()) ? records.get(next) : null;
             if (after == null || after.partition() != last.partition() || after.offset() != last.offset() + 1) {
                 ranges.add(last.partition() + ":" + records.get(first).offset() + "-" + last.offset());
                 first = next;
             }
             if (after == null || ranges.size() == MAX_RANGES) {
-                text.writeBytes(get(last.topic(), (isCsv ? "&heading=false" : "") + "&records=" + String.join(",", ranges)));
+                text.writeBytes(
+                        get(last.topic(), (isCsv ? "&heading=false" : "") + "&records=" + String.join(",", ranges)));
                 ranges.clear();
             }
         }
@@ -49,11 +52,13 @@ record SavedRecords(Main main, Nodes nodes, String query, boolean isCsv, List<St
                 HttpRequest.get("/api/v1/topics/" + HttpRequest.encoded(topic) + "/records/file?" + query + more),
                 problem -> problem.code().equals(Fault.INVALID_RECORD.name()));
         if (!response.isOk()) {
-            throw new StoppedException(ExitCode.INPUT, LoadOptions.withOptions(response.problem().detail()), null);
+            throw new StoppedException(
+                    ExitCode.INPUT, LoadOptions.withOptions(response.problem().detail()), null);
         }
         response.header("Jofka-Missing-Columns").stream()
                 .flatMap(indexes -> Stream.of(indexes.split(",", -1)))
-                .forEach(index -> main.note("some values have no member '" + columns.get(Integer.parseInt(index)) + "'"));
+                .forEach(index ->
+                        main.note("some values have no member '" + columns.get(Integer.parseInt(index)) + "'"));
         return response.body();
     }
 

@@ -57,9 +57,8 @@ final class SchemaFile {
     }
 
     SchemaSpec read(Main main) throws IOException {
-        String text = file.toString().equals("-")
-                ? TextFiles.decode(main.in().readNBytes(MAX_BYTES))
-                : TextFiles.read(file);
+        String text =
+                file.toString().equals("-") ? TextFiles.decode(main.in().readNBytes(MAX_BYTES)) : TextFiles.read(file);
         if (text.isBlank()) {
             throw new IOException(file + ": it is empty");
         }

@@ -63,10 +63,11 @@ final class SearchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        
+
         Search<byte[], byte[]> search = main.client().search(config(), Serde.bytes(), Serde.bytes());
         try (RecordOutput out = output.open(main, true, readerVersion, records -> records);
-Progress progress = main.progress()) { byte[] heading = out.heading(topic);
+                Progress progress = main.progress()) {
+            byte[] heading = out.heading(topic);
             while (!search.atEnd() && found < most && !main.interruption().requested()) {
                 List<ConsumerRecord<byte[], byte[]>> matches =
                         search.next().stream().limit(most - found).toList();

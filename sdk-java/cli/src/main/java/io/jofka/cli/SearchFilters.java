@@ -19,7 +19,10 @@ final class SearchFilters {
             description = "Only records with this key.")
     private Optional<String> key = Optional.empty();
 
-    @Option(names = "--value-contains", paramLabel = "TEXT", description = "Only values that contain this text, in this case.")
+    @Option(
+            names = "--value-contains",
+            paramLabel = "TEXT",
+            description = "Only values that contain this text, in this case.")
     private Optional<String> text = Optional.empty();
 
     @Option(

@@ -57,8 +57,6 @@ class MainTest {
                 "acl allow user:ann read topic t",
                 "acl allow ann read cluster orders",
                 "topic create t -c a=1 -c a=2",
-                "produce t -H nothing",
-                "produce t -f json --schema-id 1",
                 "consume t -f json --raw",
                 "search t --from 1h --to 2h",
                 "search t --to soon",

@@ -1,11 +1,11 @@
 package io.jofka.sdk.http;
 
-import java.net.SocketException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ final class Connection implements AutoCloseable {
     private int to;
     private long idleSince;
     private boolean isReusable = true;
-private boolean isRejected;
+    private boolean isRejected;
     private volatile Runnable onClose = () -> {};
 
     /** {@code wire} is the socket underneath TLS, or {@code socket} itself. */

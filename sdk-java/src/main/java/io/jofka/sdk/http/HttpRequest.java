@@ -1,15 +1,15 @@
 package io.jofka.sdk.http;
 
-import java.io.IOException;
-import java.util.Optional;
-import java.io.OutputStream;
 import io.jofka.sdk.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +27,9 @@ public record HttpRequest(
         Map<String, String> headers,
         ByteBuffer body,
         Duration timeout,
-        boolean repeatable, Optional<Upload> upload) { private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+        boolean repeatable,
+        Optional<Upload> upload) {
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** A body that is written again for each attempt. */
     public interface Upload {
@@ -37,10 +39,15 @@ public record HttpRequest(
         void writeTo(OutputStream out) throws IOException;
     }
 
-    public HttpRequest(String method, String path, Map<String, String> headers, ByteBuffer body, Duration timeout, boolean repeatable) {
+    public HttpRequest(
+            String method,
+            String path,
+            Map<String, String> headers,
+            ByteBuffer body,
+            Duration timeout,
+            boolean repeatable) {
         this(method, path, headers, body, timeout, repeatable, Optional.empty());
     }
-
 
     public HttpRequest {
         headers = Map.copyOf(headers);
@@ -65,19 +72,23 @@ public record HttpRequest(
     }
 
     public HttpRequest body(String type, Upload large) {
-        return new HttpRequest(method, path, with("Content-Type", type), NOTHING, timeout, repeatable, Optional.of(large));
+        return new HttpRequest(
+                method, path, with("Content-Type", type), NOTHING, timeout, repeatable, Optional.of(large));
     }
 
-    public HttpRequest header(String name, String value) { return new HttpRequest(method, path, with(name, value), body, timeout, repeatable, upload); }
+    public HttpRequest header(String name, String value) {
+        return new HttpRequest(method, path, with(name, value), body, timeout, repeatable, upload);
+    }
 
     public HttpRequest timeout(Duration longest) {
         return new HttpRequest(method, path, headers, body, longest, repeatable, upload);
     }
 
     public HttpRequest asRepeatable() {
-        return new HttpRequest(method, path, headers, body, timeout, true, upload); }
+        return new HttpRequest(method, path, headers, body, timeout, true, upload);
+    }
 
- /** URL-encodes a path segment or the value of a query parameter. */
+    /** URL-encodes a path segment or the value of a query parameter. */
     public static String encoded(String text) {
         // in a path, these two would name the same or the parent resource
         return text.equals(".") || text.equals("..")

@@ -85,11 +85,11 @@ public final class SocketTransport implements Transport {
         boolean isDone = false;
         try {
             connection.send(text, request.body());
-if (request.upload().isPresent()) {
-connection.send(request.upload().get());
-}
-Connection.Head head = connection.head();
-// if the deadline has already fired, it closes the connection, which must not be reused then
+            if (request.upload().isPresent()) {
+                connection.send(request.upload().get());
+            }
+            Connection.Head head = connection.head();
+            // if the deadline has already fired, it closes the connection, which must not be reused then
             boolean isInTime = deadline.cancel(false);
             connection.setReadTimeout((int) timeouts.body().toMillis());
             HttpResponse response = new HttpResponse(head.status(), head::header, connection.body(head));
@@ -130,8 +130,10 @@ Connection.Head head = connection.head();
 
     private ScheduledFuture<?> deadline(Connection connection, HttpRequest request) {
         try {
-            long nanos = request.upload().isPresent() ? Long.MAX_VALUE : request.timeout().toNanos();
-return deadlines.schedule(connection::close, nanos, TimeUnit.NANOSECONDS);
+            long nanos = request.upload().isPresent()
+                    ? Long.MAX_VALUE
+                    : request.timeout().toNanos();
+            return deadlines.schedule(connection::close, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             // the client was closed while this connection was opened
             connection.close();
@@ -171,7 +173,11 @@ return deadlines.schedule(connection::close, nanos, TimeUnit.NANOSECONDS);
             field(head, "Authorization", caller);
         }
         if (request.body().hasRemaining() || !request.method().equals("GET")) {
-            field(head, "Content-Length", Long.toString(request.upload().map(HttpRequest.Upload::size).orElse((long) request.body().remaining())));
+            field(
+                    head,
+                    "Content-Length",
+                    Long.toString(request.upload().map(HttpRequest.Upload::size).orElse((long)
+                            request.body().remaining())));
         }
         return head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }

@@ -1,6 +1,5 @@
 package io.jofka.tests.harness;
 
-import java.util.function.BiConsumer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +75,8 @@ public final class Links implements AutoCloseable {
 
     synchronized void plugIn(int node) {
         unplugged.remove(node);
-forEachRelay((relay, isPlugged) -> relay.mute(!isPlugged));
-forEachRelay(Relay::enable);
+        forEachRelay((relay, isPlugged) -> relay.mute(!isPlugged));
+        forEachRelay(Relay::enable);
     }
 
     private void forEachRelay(BiConsumer<Relay, Boolean> withPlug) {

@@ -268,9 +268,9 @@ final class Relay implements AutoCloseable {
                     break;
                 }
                 if (isMuted) {
- continue;
- }
- if (way.tearsNow()) {
+                    continue;
+                }
+                if (way.tearsNow()) {
                     out.write(piece.bytes(), 0, piece.bytes().length / 2);
                     break;
                 }

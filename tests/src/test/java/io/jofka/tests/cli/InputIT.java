@@ -8,6 +8,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +46,18 @@ class InputIT {
                 shell.run("{ echo a; head -c 1500000 /dev/zero | tr '\\0' x; echo; echo b; } | jofka produce long; exit"
                         + " ${PIPESTATUS[1]}");
         assertThat(result.err(), containsString("line 2 of standard input: "));
-        assertThat(result.err(), containsString("records sent were stored."));
+        assertThat(result.err(), containsString("The record before it was stored."));
         assertThat(result.exit(), is(6));
+    }
+
+    @Test
+    void anOptionThatTheNodeRejectsIsAWrongCommandLine() {
+        shell.run("jofka topic create options -p 1").orFail();
+        for (String option : List.of("-H nothing", "-f json --schema-id 1")) {
+            Commands.Result result = shell.run("echo a | jofka produce options " + option);
+            assertThat(result.err(), result.exit(), is(2));
+            assertThat(result.err().lines().count(), is(1L));
+        }
     }
 
     @Test

@@ -342,15 +342,15 @@ class PlainJsonIT {
     void aPointThatMaySeparateThousandsNeedsAnOption(@TempDir Path folder) throws IOException {
         TypedTopic topic = typed("grouped");
         topic.register("-value", order(",{'name':'total','type':'double'}"));
-        Files.writeString(folder.resolve("rows.csv"), "n;total\n1;12.5\n2;1.250\n");
+        Files.writeString(folder.resolve("rows.csv"), "n;total\n1;12\n2;1.250\n");
         EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
         assertThat(
                 cli.run("produce grouped -f csv DIR/rows.csv").failed(5),
                 containsString("1.250 in the column 'total'"));
         cli.run("produce grouped --decimal-point DIR/rows.csv").ok();
-        assertThat(topic.column("value"), contains("{'n':1,'total':12.5}", "{'n':2,'total':1.25}"));
+        assertThat(topic.column("value"), contains("{'n':1,'total':12.0}", "{'n':2,'total':1.25}"));
         Files.writeString(folder.resolve("rows.tsv"), "n\ttotal\n1\t980\n2\t1.250\n");
-        assertThat(cli.run("produce grouped -f tsv DIR/rows.tsv").failed(5), containsString("--decimal-point"));
+        assertThat(cli.run("produce grouped -f tsv DIR/rows.tsv").failed(5), containsString("--decimal-separator"));
         Files.writeString(folder.resolve("rows.tsv"), "n\ttotal\n1\t9.8\n2\t1.250\n");
         cli.run("produce grouped -f tsv DIR/rows.tsv").ok();
     }

@@ -138,7 +138,7 @@ class TypedCommandsIT {
                 .ok();
         node.api().createTopic("bills", 1, Map.of());
         int id = client.admin().schemas().get("bills-value", SchemaAdmin.LATEST).id();
-        cli.feed("{}", "produce bills --message Bill").failed(2);
+        cli.feed("{}", "produce bills --message Bill --raw").failed(2);
         cli.feed(json("{'sum':{'cents':5}}"), "produce bills -k k --message Bill --schema-id " + id)
                 .ok();
 

@@ -158,7 +158,7 @@ class TypedRestIT {
                         "{'value':{'n':1},'valueSchemaId':" + own + "}",
                         "{'value':7,'valueSchemaId':" + foreign + "}")
                 .orFail();
-        assertThat(topic.column("valueSchemaId"), contains("", "" + own, ""));
+        assertThat(topic.column("valueSchemaId"), contains("", "" + own, "" + foreign));
         assertThat(text(topic.read("&format=schema").at("/2/value")), is("7"));
         for (String format : List.of("auto", "schema")) {
             assertThat(

@@ -1,6 +1,5 @@
 package io.jofka.node.proxy;
 
-import java.nio.file.Path;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
@@ -24,6 +23,7 @@ import io.jofka.node.registry.Registry;
 import io.jofka.node.rest.MemoryLog;
 import io.jofka.node.rest.RestNode;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,12 @@ class RestProxyTest {
 
     private void start(int maxConsumers, long timeoutMs, String url) {
         node.with(List.of(), _ -> {
-            Records records = new Records(node.platform, node.extensions, IdempotencyConfig.defaults(), () -> 0, Path.of(System.getProperty("java.io.tmpdir")));
+            Records records = new Records(
+                    node.platform,
+                    node.extensions,
+                    IdempotencyConfig.defaults(),
+                    () -> 0,
+                    Path.of(System.getProperty("java.io.tmpdir")));
             started.add(new RestProxy(
                     node.platform,
                     node.extensions,

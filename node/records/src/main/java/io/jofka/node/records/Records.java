@@ -1,12 +1,11 @@
 package io.jofka.node.records;
 
-import io.jofka.node.records.files.LoadRoute;
-import java.nio.file.Path;
-import io.jofka.node.records.files.SaveRoute;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.records.convert.ConversionRoutes;
 import io.jofka.node.records.copy.CopyRoute;
+import io.jofka.node.records.files.LoadRoute;
+import io.jofka.node.records.files.SaveRoute;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.kafka.RecordApis;
@@ -26,6 +25,7 @@ import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -57,10 +57,17 @@ public final class Records implements NodeFeature {
                 node.platform(),
                 node.extensions(),
                 keyConfig(node.settings(), node.platform().node().memory().account(MemoryBudget.Part.IDEMPOTENCY_KEYS)),
-                node.broker()::appendedBatches, node.settings().path("jofka.data-dir")); }
+                node.broker()::appendedBatches,
+                node.settings().path("jofka.data-dir"));
+    }
 
     /** @param directory for files while they are loaded */
- public Records(Platform platform, Extensions extensions, IdempotencyConfig keys, LongSupplier appendedBatches, Path directory) {
+    public Records(
+            Platform platform,
+            Extensions extensions,
+            IdempotencyConfig keys,
+            LongSupplier appendedBatches,
+            Path directory) {
         PartitionServices log = platform.partitions();
         this.idempotency = new IdempotencyService(
                 platform.images(),
@@ -94,8 +101,12 @@ public final class Records implements NodeFeature {
                         search));
         CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
         LoadRoute load = new LoadRoute(platform.data(), platform.images(), produce, directory);
-SaveRoute save = new SaveRoute(platform.data(), platform.images(), log, search);
-extensions.routes().add("loadFile", (in, out, at) -> load.serve(in, out, at.topic())).add("saveFile", (in, out, at) -> save.serve(in, out, at.topic())).add("readLatest", (in, out, at) -> search.latest(in, out, at.topic()))
+        SaveRoute save = new SaveRoute(platform.data(), platform.images(), log, search);
+        extensions
+                .routes()
+                .add("loadFile", (in, out, at) -> load.serve(in, out, at.topic()))
+                .add("saveFile", (in, out, at) -> save.serve(in, out, at.topic()))
+                .add("readLatest", (in, out, at) -> search.latest(in, out, at.topic()))
                 .add("copyRecords", (in, out, at) -> copy.serve(in, out, at.topic()));
         register(extensions.routes(), new ConversionRoutes(platform.data(), platform.images()));
         extensions.kafkaApis(RecordApis.of(platform));

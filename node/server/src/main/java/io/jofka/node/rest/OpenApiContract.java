@@ -51,7 +51,12 @@ public final class OpenApiContract {
      * @param isRepeatable whether the parameter may be given several times
      */
     public record QuerySchema(
-            long minimum, long maximum, int maxLength, List<String> choices, Optional<String> defaultValue, boolean isRepeatable) {}
+            long minimum,
+            long maximum,
+            int maxLength,
+            List<String> choices,
+            Optional<String> defaultValue,
+            boolean isRepeatable) {}
 
     /** @param byMethod sorted */
     record Template(List<String> segments, Map<String, Operation> byMethod) {
@@ -164,7 +169,9 @@ public final class OpenApiContract {
                 .filter(parameter -> "query".equals(parameter.get("in")))
                 .forEach(parameter -> query.put(
                         String.valueOf(parameter.get("name")),
-                        querySchema(resolve(document, map(parameter, "schema")), Objects.equals(parameter.get("explode"), true))));
+                        querySchema(
+                                resolve(document, map(parameter, "schema")),
+                                Objects.equals(parameter.get("explode"), true))));
         return query;
     }
 
@@ -175,7 +182,7 @@ public final class OpenApiContract {
                 schema.get("maxLength") instanceof Number length ? length.intValue() : Parameters.MAX_TEXT,
                 list(schema, "enum").stream().map(Object::toString).toList(),
                 Optional.ofNullable(schema.get("default")).map(Object::toString),
-isRepeatable);
+                isRepeatable);
     }
 
     /** Follows the {@code $ref} of a node, if it has one. */

@@ -35,13 +35,13 @@ public final class Parameters {
         List<Problem.Pointer> faults = new ArrayList<>();
         query.forEach((name, given) -> {
             OpenApiContract.QuerySchema schema = accepted.get(name);
-if (schema == null) {
+            if (schema == null) {
                 String takes = names.isEmpty() ? "it has none" : "valid parameters are " + String.join(", ", names);
                 faults.add(
                         fault(name, "'" + abbreviate(name) + "' is not a parameter of this operation; " + takes + "."));
             } else if (schema.isRepeatable()) {
-repeated.put(name, given.isEmpty() ? List.of("") : given);
-} else if (given.size() > 1) {
+                repeated.put(name, given.isEmpty() ? List.of("") : given);
+            } else if (given.size() > 1) {
                 faults.add(fault(name, "'" + name + "' is specified " + given.size() + " times."));
             } else {
                 values.put(name, given.isEmpty() ? "" : given.getFirst());
@@ -72,7 +72,8 @@ repeated.put(name, given.isEmpty() ? List.of("") : given);
                 all,
                 OperationMatch.of(request)
                         .operation()
-                        .map(OpenApiContract.Operation::query).orElse(Map.of()));
+                        .map(OpenApiContract.Operation::query)
+                        .orElse(Map.of()));
     }
 
     private static Problem.Pointer fault(String name, String detail) {

@@ -1,10 +1,12 @@
 package io.jofka.node.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import io.jofka.api.batch.RecordHeader;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * Where a dead letter came from, as its headers say. Its key alone cannot tell the partition, since producers differ in how they
  * choose it.
@@ -33,8 +35,12 @@ public record DeadLetterOrigin(String topic, int partition, String error) {
                 if (header.name().equals(names.topic()) && topic != null && topic.remaining() <= MAX_TOPIC_BYTES) {
                     return Optional.of(new DeadLetterOrigin(
                             text(topic),
-                            last(headers, names.partition()).map(DeadLetterOrigin::number).orElse(-1),
-                            last(headers, names.error()).map(DeadLetterOrigin::text).orElse("")));
+                            last(headers, names.partition())
+                                    .map(DeadLetterOrigin::number)
+                                    .orElse(-1),
+                            last(headers, names.error())
+                                    .map(DeadLetterOrigin::text)
+                                    .orElse("")));
                 }
             }
         }
@@ -57,7 +63,8 @@ public record DeadLetterOrigin(String topic, int partition, String error) {
     }
 
     private static String text(ByteBuffer value) {
-        return UTF_8.decode(value.slice(value.position(), Math.min(value.remaining(), MAX_ERROR_BYTES))).toString();
+        return UTF_8.decode(value.slice(value.position(), Math.min(value.remaining(), MAX_ERROR_BYTES)))
+                .toString();
     }
 
     /** Spring Kafka writes four bytes, and the others digits. */
@@ -66,6 +73,8 @@ public record DeadLetterOrigin(String topic, int partition, String error) {
         if (text.matches("\\d{1,9}")) {
             return Integer.parseInt(text);
         }
-        return value.remaining() == Integer.BYTES ? Math.max(-1, value.duplicate().getInt()) : -1;
+        return value.remaining() == Integer.BYTES
+                ? Math.max(-1, value.duplicate().getInt())
+                : -1;
     }
 }

@@ -1,14 +1,15 @@
 package io.jofka.node.common;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Bytes that are written once and can be read several times. More than a few are kept in a file that has no name, so that
  * not even a crash leaves it behind. Not thread-safe.

@@ -1,9 +1,9 @@
 package io.jofka.node.admin.rest;
 
-import io.jofka.api.model.TopicFigures;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.PartitionAssignment;
 import io.jofka.api.model.Topic;
+import io.jofka.api.model.TopicFigures;
 import io.jofka.api.model.TopicPage;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicPlan;
@@ -94,15 +94,18 @@ public final class TopicsResource {
                         ResourceType.TOPIC, t.name(), complete && !TopicNames.isInternal(t.name())))
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
-        List<Topic> items = slice.map(
-                topic -> views.topic(topic, withFigures ? visibleFigures(platform.stats().topic(image, topic)) : null)); return new TopicPage(items, slice.nextPageToken().orElse(null), slice.total()); }
+        List<Topic> items = slice.map(topic ->
+                views.topic(topic, withFigures ? visibleFigures(platform.stats().topic(image, topic)) : null));
+        return new TopicPage(items, slice.nextPageToken().orElse(null), slice.total());
+    }
 
     /** Counts a group that the caller may not describe, but does not name it. */
     private static TopicFigures visibleFigures(TopicFigures all) {
         String group = all.lagGroup();
         return group == null || CallerAccess.current().isVisible(AclOperation.DESCRIBE, ResourceType.GROUP, group)
                 ? all
-                : new TopicFigures(all.sizeBytes(), all.recordsPerSecond(), all.groups(), all.lagRecords(), null, all.records());
+                : new TopicFigures(
+                        all.sizeBytes(), all.recordsPerSecond(), all.groups(), all.lagRecords(), null, all.records());
     }
 
     @POST

@@ -1,11 +1,9 @@
 package io.jofka.node.groups.rest;
 
-import io.jofka.node.common.Clock;
-import java.util.function.Function;
-import io.jofka.api.model.GroupFigures;
-import java.util.concurrent.TimeUnit;
+import jakarta.ws.rs.BeanParam;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Group;
+import io.jofka.api.model.GroupFigures;
 import io.jofka.api.model.GroupLag;
 import io.jofka.api.model.GroupPage;
 import io.jofka.api.model.LagHistory;
@@ -13,6 +11,7 @@ import io.jofka.api.model.Member;
 import io.jofka.api.model.MemberPage;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
@@ -46,6 +45,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Groups of all protocols and their members. REST members join, poll and leave on the data path. */
@@ -56,8 +57,8 @@ public final class GroupsResource {
 
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-private final Clock clock;
-private final GroupCalls groups;
+    private final Clock clock;
+    private final GroupCalls groups;
     private final GroupViews views;
     private final GroupOffsets offsets;
     private final GroupLags lags;
@@ -66,7 +67,7 @@ private final GroupCalls groups;
     @Inject
     GroupsResource(Platform platform, GroupCalls groups) {
         this.clock = platform.clock();
-this.groups = groups;
+        this.groups = groups;
         this.views = new GroupViews(platform.images());
         this.offsets = new GroupOffsets(groups, views, platform.images());
         this.lags = new GroupLags(platform, groups, offsets);
@@ -81,8 +82,8 @@ this.groups = groups;
             @QueryParam("nameContains") @DefaultValue("") String part,
             @QueryParam("complete") @DefaultValue("false") boolean complete,
             @QueryParam("state") @DefaultValue("") String state,
-            @QueryParam("figures") @DefaultValue("false") boolean withFigures,
-@QueryParam("lag") @DefaultValue("false") boolean withLag) { Paging paging = Paging.of(limit, pageToken);
+            @BeanParam WantedFigures wanted) {
+        Paging paging = Paging.of(limit, pageToken);
         ListGroups request = new ListGroups(states(state), Set.of());
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
@@ -96,8 +97,21 @@ this.groups = groups;
                 .toList();
         Paging.Slice<Listed> slice = paging.byText(all, Listed::group);
         long deadlineNanos = clock.nanos() + MAX_LAG_NANOS;
-Function<String, @Nullable GroupFigures> figures = name -> withLag ? currentFigures(name, deadlineNanos) : withFigures ? metrics.group(name) : null;
-return new GroupPage( described(slice.items(), figures), slice.nextPageToken().orElse(null), slice.total());
+        Function<String, @Nullable GroupFigures> figures =
+                name -> wanted.lag ? currentFigures(name, deadlineNanos) : wanted.figures ? metrics.group(name) : null;
+        return new GroupPage(
+                described(slice.items(), figures), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+        /** The parameters that add figures to a list. */
+    public static final class WantedFigures {
+        @QueryParam("figures")
+        @DefaultValue("false")
+        boolean figures;
+
+        @QueryParam("lag")
+        @DefaultValue("false")
+        boolean lag;
     }
 
     /** A group with an unavailable partition, or for which there is no time left, has no lag in seconds. */
@@ -140,10 +154,7 @@ return new GroupPage( described(slice.items(), figures), slice.nextPageToken().o
                             : Optional.empty();
             Listed group = listed.get(i);
             described.add(GroupViews.group(
-                    group,
-                    description,
-                    groups.coordinator(group.group()),
-                    figures.apply(group.group())));
+                    group, description, groups.coordinator(group.group()), figures.apply(group.group())));
         }
         return described;
     }

@@ -1,6 +1,5 @@
 package io.jofka.node.groups.rest;
 
-import java.util.Objects;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import io.jofka.api.fault.Fault;
@@ -35,6 +34,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -76,15 +76,25 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .distinct()
                 .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic));
         List<OffsetMove> views = moves.stream().map(this::view).toList();
-if (!dryRun && !moves.isEmpty()) { rejectUnwantedSkip(wanted, views); commit(group, moves); } return views; }
+        if (!dryRun && !moves.isEmpty()) {
+            rejectUnwantedSkip(wanted, views);
+            commit(group, moves);
+        }
+        return views;
+    }
 
     /** Whoever goes to a time ago wants to go back, but a group may be further behind than that. */
     private static void rejectUnwantedSkip(OffsetReset wanted, List<OffsetMove> moves) {
-        long skipped = moves.stream().mapToLong(move -> Objects.requireNonNullElse(move.skipped(), 0L)).sum();
-        if (skipped > 0 && !Objects.requireNonNullElse(wanted.allowSkip(), wanted.to() == null || !OffsetSpec.isRelative(wanted.to()))) {
+        long skipped = moves.stream()
+                .mapToLong(move -> Objects.requireNonNullElse(move.skipped(), 0L))
+                .sum();
+        if (skipped > 0
+                && !Objects.requireNonNullElse(
+                        wanted.allowSkip(), wanted.to() == null || !OffsetSpec.isRelative(wanted.to()))) {
             throw BodyFields.invalid(
                     "/allowSkip",
-                    "The group is further behind, so the reset would skip " + skipped + " unread record" + (skipped == 1 ? "" : "s") + ". To skip records, set allowSkip.");
+                    "The group is further behind, so the reset would skip " + skipped + " unread record"
+                            + (skipped == 1 ? "" : "s") + ". To skip records, set allowSkip.");
         }
     }
 

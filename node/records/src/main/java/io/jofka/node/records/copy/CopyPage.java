@@ -1,10 +1,10 @@
 package io.jofka.node.records.copy;
 
-import io.jofka.node.common.DeadLetterOrigin;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.DeadLetterOrigin;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.produce.CopiedRecord;
 import io.jofka.node.records.read.Position;
@@ -23,20 +23,22 @@ final class CopyPage implements RecordSink, AutoCloseable {
     private final int maxBytes;
     private final TopicImage target;
     private final boolean keepsPartitions;
- private final boolean takesAnyOrigin;
+    private final boolean takesAnyOrigin;
     private final List<CopiedRecord> records = new ArrayList<>();
     /** For each position, the first offset that did not fit. */
     private final Map<Position, Long> deferred = new HashMap<>();
 
     private @Nullable String unreadable;
     private long bytes;
- private int otherOrigins;
+    private int otherOrigins;
 
     /**
- * @param maxBytes only the first record may exceed this
- * @param takesAnyOrigin whether a search also copies the dead letters of other topics than the target
- */
-    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions, boolean takesAnyOrigin) { this.takesAnyOrigin = takesAnyOrigin; this.target = target;
+     * @param maxBytes only the first record may exceed this
+     * @param takesAnyOrigin whether a search also copies the dead letters of other topics than the target
+     */
+    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions, boolean takesAnyOrigin) {
+        this.takesAnyOrigin = takesAnyOrigin;
+        this.target = target;
         this.keepsPartitions = keepsPartitions;
         this.memory = memory;
         this.maxBytes = maxBytes;
@@ -54,7 +56,8 @@ final class CopyPage implements RecordSink, AutoCloseable {
     /** A letter that was replayed to its topic keeps its headers, but is an ordinary record there. */
     private boolean isOfOtherTopic(Position position, LogRecord record) {
         return DeadLetterOrigin.of(record.headers())
-                .filter(origin -> !origin.topic().equals(target.name()) && !origin.topic().equals(position.topic()))
+                .filter(origin ->
+                        !origin.topic().equals(target.name()) && !origin.topic().equals(position.topic()))
                 .isPresent();
     }
 
@@ -68,7 +71,8 @@ final class CopyPage implements RecordSink, AutoCloseable {
         bytes += size;
         int partition = keepsPartitions
                 ? source.partition()
-                : DeadLetterOrigin.partitionIn(target.name(), target.partitions().size(), record.headers());
+                : DeadLetterOrigin.partitionIn(
+                        target.name(), target.partitions().size(), record.headers());
         records.add(new CopiedRecord(source, record.copy(), partition));
         return true;
     }
@@ -88,8 +92,6 @@ final class CopyPage implements RecordSink, AutoCloseable {
     public long decodedBytes() {
         return 0;
     }
-
-    
 
     /** Moves the positions back to the records that did not fit, so that the next page starts with them. */
     void rewind() {

@@ -1,6 +1,5 @@
 package io.jofka.node.records.copy;
 
-import io.jofka.node.records.read.RecordLookup;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.model.CopySpec;
@@ -21,6 +20,7 @@ import io.jofka.node.records.read.PagedRead;
 import io.jofka.node.records.read.Positions;
 import io.jofka.node.records.read.ReadOptions;
 import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
@@ -49,7 +49,7 @@ public record CopyRoute(
     private static final int MAX_SELECTED = 10_000;
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int PAGE_RECORDS = 2_000;
-    
+
     private static final List<String> FILTERS = Stream.concat(
                     Searches.PARAMETERS.stream(), Stream.of("from", "keyFormat", "valueFormat"))
             .filter(name -> !name.equals("order"))
@@ -79,10 +79,12 @@ public record CopyRoute(
         }
         // all records may go to one partition, in one batch, and grow when they are encoded
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
-        boolean takesAnyOrigin = params.flag("anyOrigin").orElse(false) || source.id().equals(target.topic().id());
- AdmissionLimit reads = context.admission().reads(0);
+        boolean takesAnyOrigin = params.flag("anyOrigin").orElse(false)
+                || source.id().equals(target.topic().id());
+        AdmissionLimit reads = context.admission().reads(0);
         reads.acquire(1);
-        try (CopyPage page = new CopyPage(context.admission().expansion(), maxBytes, target.topic(), keepsPartitions, takesAnyOrigin)) {
+        try (CopyPage page = new CopyPage(
+                context.admission().expansion(), maxBytes, target.topic(), keepsPartitions, takesAnyOrigin)) {
             Continuation continuation = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
@@ -93,7 +95,7 @@ public record CopyRoute(
             continuation.progress().write(out);
             out.ascii(",\"missedOffsets\":").number(continuation.missedOffsets());
             out.ascii(",\"heldBackOffsets\":").number(continuation.heldBackOffsets());
-out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
+            out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
             context.responses().json(response, out.raw('}'));
         } finally {
             reads.release(1);
@@ -142,10 +144,18 @@ out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
         });
         int first = params.integer("cursor", 0, wanted.size(), 0);
         int next = first;
- RecordLookup records = new RecordLookup(context, log.fetch());
-        while (next < wanted.size() && next - first < PAGE_RECORDS && page.add(
+        RecordLookup records = new RecordLookup(context, log.fetch());
+        while (next < wanted.size()
+                && next - first < PAGE_RECORDS
+                && page.add(
                         new TopicPartition(source.id(), wanted.get(next).partition()),
-                        records.require(source, wanted.get(next).partition(), wanted.get(next).offset(), "/records/" + next))) { next++; }
+                        records.require(
+                                source,
+                                wanted.get(next).partition(),
+                                wanted.get(next).offset(),
+                                "/records/" + next))) {
+            next++;
+        }
         PagedRead.Progress progress = new PagedRead.Progress(next - first, wanted.size() - next, 0, "");
         return new Continuation(Integer.toString(next), next == wanted.size(), progress, 0, 0);
     }

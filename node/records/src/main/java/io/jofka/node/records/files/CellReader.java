@@ -1,31 +1,32 @@
 package io.jofka.node.records.files;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import io.jofka.node.rest.data.schema.Columns;
-import java.util.function.Consumer;
-import java.time.format.DateTimeFormatter;
-import java.util.HashMap;
-import java.util.HashSet;
 import io.jofka.api.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
-import java.util.List;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.TextValues;
+import io.jofka.node.rest.data.schema.Columns;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.Locale;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.jofka.node.rest.Parameters;
-import java.util.regex.Pattern;
-import java.util.Set;
-import io.jofka.node.rest.data.json.TextValues;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Rewrites cells as spreadsheets show them into the forms of plain JSON, by the types of their fields. A cell with one reading gets
  * it. One with several is decided by a parameter, or else by the other cells of its column or of the file, if they agree.
@@ -61,19 +62,29 @@ final class CellReader {
     String read(String field, String cell, boolean suggestsPoint) {
         Columns.Type type = columns.types().getOrDefault(field, Columns.Type.OTHER);
         String text = type == Columns.Type.OTHER ? cell : CsvTable.strip(cell);
-        return text.isEmpty() ? text : switch (type) {
-            case OTHER -> cell;
-            case NUMBER -> number(field, text, suggestsPoint);
-            case BOOLEAN -> {
-                String lower = text.toLowerCase(Locale.ROOT);
-                yield TRUE.contains(lower) ? "true" : FALSE.contains(lower) ? "false" : text;
-            }
-            case TIME -> TimeCells.timeOfDay(text).map(DateTimeFormatter.ISO_LOCAL_TIME::format).orElse(text);
-            case DATE, TIMESTAMP, LOCAL_TIMESTAMP ->
-                columns.isJsonSchema() && given.timeZone() == null && TextValues.time(text) != null && (type != Columns.Type.DATE || TextValues.isDate(text))
-                        ? text
-                        : TimeCells.parse(text).map(parts -> time(field, text, parts, type)).orElse(text);
-        };
+        return text.isEmpty()
+                ? text
+                : switch (type) {
+                    case OTHER -> cell;
+                    case NUMBER -> number(field, text, suggestsPoint);
+                    case BOOLEAN -> {
+                        String lower = text.toLowerCase(Locale.ROOT);
+                        yield TRUE.contains(lower) ? "true" : FALSE.contains(lower) ? "false" : text;
+                    }
+                    case TIME ->
+                        TimeCells.timeOfDay(text)
+                                .map(DateTimeFormatter.ISO_LOCAL_TIME::format)
+                                .orElse(text);
+                    case DATE, TIMESTAMP, LOCAL_TIMESTAMP ->
+                        columns.isJsonSchema()
+                                        && given.timeZone() == null
+                                        && TextValues.time(text) != null
+                                        && (type != Columns.Type.DATE || TextValues.isDate(text))
+                                ? text
+                                : TimeCells.parse(text)
+                                        .map(parts -> time(field, text, parts, type))
+                                        .orElse(text);
+                };
     }
 
     /** Rewrites the strings that a JSON object has in place of numbers, booleans and times, as exports of tables do. */
@@ -94,9 +105,13 @@ final class CellReader {
                 int start = scanner.position();
                 scanner.value();
                 if (isCell) {
-                    String text = read(field, RawJson.string(Arrays.copyOfRange(json, start, scanner.position())), true);
-                    boolean isLiteral = (type == Columns.Type.NUMBER || type == Columns.Type.BOOLEAN) && PLAIN_LITERAL.matcher(text).matches();
-                    var _ = isLiteral ? out.raw(json, copied, start).ascii(text) : out.raw(json, copied, start).string(text);
+                    String text =
+                            read(field, RawJson.string(Arrays.copyOfRange(json, start, scanner.position())), true);
+                    boolean isLiteral = (type == Columns.Type.NUMBER || type == Columns.Type.BOOLEAN)
+                            && PLAIN_LITERAL.matcher(text).matches();
+                    var _ = isLiteral
+                            ? out.raw(json, copied, start).ascii(text)
+                            : out.raw(json, copied, start).string(text);
                     copied = scanner.position();
                 }
             }
@@ -111,53 +126,66 @@ final class CellReader {
         if (given.decimalSeparator() != null && !readings.isEmpty()) {
             String read = readings.get(given.decimalSeparator());
             if (read == null && scan != null) {
-                throw new InvalidFile(describe(field, cell) + " has another decimal separator than ?decimalSeparator says.");
+                throw new InvalidFile(
+                        describe(field, cell) + " has another decimal separator than ?decimalSeparator says.");
             }
             return Objects.requireNonNullElse(read, cell);
         }
-        Optional<NumberCells.Separator> usual = Optional.of(NumberCells.Separator.POINT).filter(_ -> suggestsPoint && cell.contains("."));
+        Optional<NumberCells.Separator> usual =
+                Optional.of(NumberCells.Separator.POINT).filter(_ -> suggestsPoint && cell.contains("."));
         return readings.isEmpty()
                 ? cell
                 : choose(field, readings, usual)
-                        .orElseThrow(() -> new InvalidFile(describe(field, cell) + " can be " + either(readings)
-                                + ", since its separator may be for thousands. Add ?decimalSeparator=point or ?decimalSeparator=comma."));
+                        .orElseThrow(
+                                () -> new InvalidFile(
+                                        describe(field, cell) + " can be " + either(readings)
+                                                + ", since its separator may be for thousands. Add ?decimalSeparator=point or ?decimalSeparator=comma."));
     }
 
     private String time(String field, String cell, TimeCells.Parts parts, Columns.Type type) {
         LocalDate date = date(field, cell, parts);
         LocalDateTime local = date.atTime(parts.time().orElse(LocalTime.MIDNIGHT));
         if (type != Columns.Type.TIMESTAMP) {
-            boolean fits = parts.offset().isEmpty() && (type == Columns.Type.LOCAL_TIMESTAMP || local.equals(date.atStartOfDay()));
-            return !fits ? cell : type == Columns.Type.DATE ? date.toString() : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(local);
-        } else if (scan == null || (parts.offset().isPresent() && columns.isJsonSchema() && TextValues.time(cell) != null)) {
+            boolean fits = parts.offset().isEmpty()
+                    && (type == Columns.Type.LOCAL_TIMESTAMP || local.equals(date.atStartOfDay()));
+            return !fits
+                    ? cell
+                    : type == Columns.Type.DATE ? date.toString() : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(local);
+        } else if (scan == null
+                || (parts.offset().isPresent() && columns.isJsonSchema() && TextValues.time(cell) != null)) {
             return cell;
         }
         ZoneId zone = parts.offset().isPresent() ? parts.offset().get() : given.timeZone();
         if (zone == null) {
-            throw new InvalidFile(describe(field, cell) + " has no offset, so it can be in any zone. Add ?timeZone, such as UTC or Europe/Berlin.");
+            throw new InvalidFile(describe(field, cell)
+                    + " has no offset, so it can be in any zone. Add ?timeZone, such as UTC or Europe/Berlin.");
         }
         List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
         if (offsets.size() != 1) {
-            throw new InvalidFile(describe(field, cell) + (offsets.isEmpty() ? " does not exist" : " exists twice") + " in " + zone
-                    + ", because the clocks are changed then. Write it with its offset.");
+            throw new InvalidFile(describe(field, cell) + (offsets.isEmpty() ? " does not exist" : " exists twice")
+                    + " in " + zone + ", because the clocks are changed then. Write it with its offset.");
         }
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(local.atOffset(offsets.getFirst()));
     }
 
     private LocalDate date(String field, String cell, TimeCells.Parts parts) {
         Map<TimeCells.Order, LocalDate> dates = parts.dates();
-        boolean showsOrder = !parts.hasShortYear() && (dates.containsKey(TimeCells.Order.YMD) || !cell.matches("\\d\\d?[-/]\\d\\d?[-/].*"));
+        boolean showsOrder = !parts.hasShortYear()
+                && (dates.containsKey(TimeCells.Order.YMD) || !cell.matches("\\d\\d?[-/]\\d\\d?[-/].*"));
         if (showsOrder || (scan == null && (given.dateOrder() != null || parts.hasShortYear()))) {
             return dates.values().iterator().next();
         } else if (given.dateOrder() != null) {
             return Optional.ofNullable(dates.get(given.dateOrder()))
-                    .orElseThrow(() -> new InvalidFile(describe(field, cell) + " is no date in the order that ?dateOrder says."));
+                    .orElseThrow(() ->
+                            new InvalidFile(describe(field, cell) + " is no date in the order that ?dateOrder says."));
         } else if (parts.hasShortYear()) {
-            throw new InvalidFile(describe(field, cell)
-                    + " has a year of two digits, which can be in any century. Add ?dateOrder=dmy, ?dateOrder=mdy or ?dateOrder=ymd to read it as 1930 to 2029.");
+            throw new InvalidFile(
+                    describe(field, cell)
+                            + " has a year of two digits, which can be in any century. Add ?dateOrder=dmy, ?dateOrder=mdy or ?dateOrder=ymd to read it as 1930 to 2029.");
         }
         return choose(field, dates, Optional.empty())
-                .orElseThrow(() -> new InvalidFile(describe(field, cell) + " can be " + either(dates) + ". Add ?dateOrder=dmy or ?dateOrder=mdy."));
+                .orElseThrow(() -> new InvalidFile(describe(field, cell) + " can be " + either(dates)
+                        + ". Add ?dateOrder=dmy or ?dateOrder=mdy."));
     }
 
     /** @param usual applies if no cell of the file needs another reading */
@@ -174,11 +202,18 @@ final class CellReader {
             scan.accept(other);
             needed.putAll(other.needed);
         }
-        List<K> possible = readings.keySet().stream().filter(needed.getOrDefault(field, Set.of())::contains).toList();
+        List<K> possible = readings.keySet().stream()
+                .filter(needed.getOrDefault(field, Set.of())::contains)
+                .toList();
         if (possible.isEmpty()) {
-            possible = readings.keySet().stream().filter(one -> needed.values().stream().anyMatch(all -> all.contains(one))).toList();
+            possible = readings.keySet().stream()
+                    .filter(one -> needed.values().stream().anyMatch(all -> all.contains(one)))
+                    .toList();
         }
-        return (possible.isEmpty() ? usual : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.<K>empty()).map(readings::get);
+        return (possible.isEmpty()
+                        ? usual
+                        : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.<K>empty())
+                .map(readings::get);
     }
 
     private static String describe(String field, String cell) {

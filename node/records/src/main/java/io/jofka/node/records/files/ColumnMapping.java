@@ -1,18 +1,19 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.Columns;
-import java.util.function.Consumer;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.jofka.node.rest.Parameters;
-import io.jofka.node.rest.ProblemException;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Turns the columns of a table into fields.
  *
@@ -24,7 +25,8 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
         for (String pair : params.all("rename")) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2 || parts[1].isEmpty() || renames.put(parts[0], parts[1]) != null) {
-                throw ProblemException.parameter("rename", "?rename must be COLUMN=FIELD, once for a column; ?drop leaves one out.");
+                throw ProblemException.parameter(
+                        "rename", "?rename must be COLUMN=FIELD, once for a column; ?drop leaves one out.");
             }
         }
         return new ColumnMapping(renames, params.all("drop"), params.all("null"));
@@ -41,22 +43,30 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
                 .filter(column -> !dropped.contains(column))
                 .map(column -> renames.getOrDefault(column, column))
                 .collect(Collectors.toSet());
-        Map<String, List<String>> similar = schema.types().keySet().stream().collect(Collectors.groupingBy(name -> fold(name, schema)));
+        Map<String, List<String>> similar =
+                schema.types().keySet().stream().collect(Collectors.groupingBy(name -> fold(name, schema)));
         List<@Nullable String> fields = new ArrayList<>();
         List<String> matched = new ArrayList<>();
         for (String column : columns) {
-            InvalidFile.throwIf(dropped.contains(column) && renames.containsKey(column), "The column '" + column + "' is both renamed and dropped.");
+            InvalidFile.throwIf(
+                    dropped.contains(column) && renames.containsKey(column),
+                    "The column '" + column + "' is both renamed and dropped.");
             String field = renames.getOrDefault(column, column);
             List<String> meant = similar.getOrDefault(fold(field, schema), List.of());
-            if (meant.size() == 1 && !dropped.contains(column) && !renames.containsKey(column) && taken.add(meant.getFirst())) {
+            if (meant.size() == 1
+                    && !dropped.contains(column)
+                    && !renames.containsKey(column)
+                    && taken.add(meant.getFirst())) {
                 field = meant.getFirst();
                 matched.add(column + " is " + field);
             }
-            InvalidFile.throwIf(!dropped.contains(column) && fields.contains(field), "Two columns would be named '" + field + "'.");
+            InvalidFile.throwIf(
+                    !dropped.contains(column) && fields.contains(field), "Two columns would be named '" + field + "'.");
             fields.add(dropped.contains(column) ? null : field);
         }
         if (!matched.isEmpty()) {
-            notes.accept("Some columns get the names of their fields: " + Parameters.abbreviate(String.join(", ", matched)) + ".");
+            notes.accept("Some columns get the names of their fields: "
+                    + Parameters.abbreviate(String.join(", ", matched)) + ".");
         }
         return fields;
     }

@@ -1,10 +1,12 @@
 package io.jofka.node.records.files;
 
 import java.util.regex.Pattern;
+
 /** Writes cells so that a spreadsheet takes their text for text, and reads them back. */
 final class CsvCells {
     /** Also matches formulas that already start with apostrophes, so that escaping is reversible. */
-    private static final Pattern FORMULA = Pattern.compile("'*+([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*+[-=+@\uff1d\uff0b\uff0d\uff20])");
+    private static final Pattern FORMULA =
+            Pattern.compile("'*+([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*+[-=+@\uff1d\uff0b\uff0d\uff20])");
 
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("-?\\d++(\\.\\d++)?([eE][+-]?\\d++)?|\\w*+");
 
@@ -31,7 +33,9 @@ final class CsvCells {
     /** Also writes {@code ="007"} for what a spreadsheet would change. Other programs do not know that form. */
     static String escapeForSpreadsheet(String text, boolean isNumber) {
         boolean changes = IS_CONVERTED.matcher(text).matches()
-                && (isNumber ? LONG_NUMBER.matcher(text).matches() : !SURVIVES.matcher(text).matches());
+                && (isNumber
+                        ? LONG_NUMBER.matcher(text).matches()
+                        : !SURVIVES.matcher(text).matches());
         return changes ? "\"=\"\"" + text + "\"\"\"" : escape(text);
     }
 

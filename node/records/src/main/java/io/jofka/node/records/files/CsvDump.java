@@ -1,25 +1,37 @@
 package io.jofka.node.records.files;
 
-import java.util.Base64;
-import java.nio.ByteBuffer;
-import java.util.function.Function;
-import java.time.Instant;
-import io.jofka.node.rest.data.json.JsonOut;
-import java.util.List;
-import io.jofka.api.batch.LogRecord;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /** Whole records as rows, with their stored bytes. */
 final class CsvDump {
-    static final List<String> COLUMNS =
-            List.of("topic", "partition", "offset", "timestamp", "key", "value", "headers", "tombstone", "keyBase64", "valueBase64");
+    static final List<String> COLUMNS = List.of(
+            "topic",
+            "partition",
+            "offset",
+            "timestamp",
+            "key",
+            "value",
+            "headers",
+            "tombstone",
+            "keyBase64",
+            "valueBase64");
 
     private CsvDump() {}
 
     /** @param text returns null for bytes that a cell cannot hold */
-    static List<String> cells(String topic, int partition, LogRecord record, Function<ByteBuffer, @Nullable String> text) {
+    static List<String> cells(
+            String topic, int partition, LogRecord record, Function<ByteBuffer, @Nullable String> text) {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
         String keyText = key == null ? "" : text.apply(key);
@@ -38,11 +50,15 @@ final class CsvDump {
     }
 
     static String time(LogRecord record) {
-        return record.timestampMs() < 0 ? "" : Instant.ofEpochMilli(record.timestampMs()).toString();
+        return record.timestampMs() < 0
+                ? ""
+                : Instant.ofEpochMilli(record.timestampMs()).toString();
     }
 
     static String headers(LogRecord record) {
-        return record.headers().isEmpty() ? "" : new String(RawJson.bytes(JsonPrinter.headers(record, new JsonOut(0))), UTF_8);
+        return record.headers().isEmpty()
+                ? ""
+                : new String(RawJson.bytes(JsonPrinter.headers(record, new JsonOut(0))), UTF_8);
     }
 
     static String base64(ByteBuffer bytes) {
@@ -60,8 +76,13 @@ final class CsvDump {
         byte[] key = bytes.apply("key");
         return new FileRecord(
                 new FileRecord.Part(key.length == 0 ? null : key, FileRecord.Kind.STORED),
-                new FileRecord.Part(Boolean.parseBoolean(cell.apply("tombstone")) ? null : bytes.apply("value"), FileRecord.Kind.STORED),
-                JsonDump.headers(cell.apply("headers").isEmpty() ? null : RawJson.value(cell.apply("headers").getBytes(UTF_8))),
+                new FileRecord.Part(
+                        Boolean.parseBoolean(cell.apply("tombstone")) ? null : bytes.apply("value"),
+                        FileRecord.Kind.STORED),
+                JsonDump.headers(
+                        cell.apply("headers").isEmpty()
+                                ? null
+                                : RawJson.value(cell.apply("headers").getBytes(UTF_8))),
                 partition.isEmpty() ? -1 : Integer.parseInt(partition),
                 cell.apply("timestamp").isEmpty() ? -1 : JsonDump.timeMs(cell.apply("timestamp")),
                 cell.apply("topic"));

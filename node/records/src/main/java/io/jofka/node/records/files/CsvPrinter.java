@@ -1,33 +1,36 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import io.jofka.api.fault.Fault;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.api.json.JsonText;
-import java.util.List;
+import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
-import java.util.Map;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonText;
+import io.jofka.api.json.Utf8;
+import io.jofka.node.records.read.RecordPrinter;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import org.jspecify.annotations.Nullable;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.schema.RecordPart;
-import io.jofka.node.records.read.RecordPrinter;
-import io.helidon.webserver.http.ServerResponse;
 import java.util.Set;
 import java.util.TreeSet;
-import io.jofka.api.json.Utf8;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** Prints each record as a row: as a {@link CsvDump}, or with members of its value and its own properties as columns. */
 final class CsvPrinter implements RecordPrinter {
     /** A member of the value with such a name takes precedence. */
-    static final List<String> PROPERTIES = List.of("_timestamp", "_partition", "_offset", "_key", "_value", "_headers", "_topic");
+    static final List<String> PROPERTIES =
+            List.of("_timestamp", "_partition", "_offset", "_key", "_value", "_headers", "_topic");
 
     private static final HeaderName MISSING_COLUMNS = HeaderNames.create("Jofka-Missing-Columns");
 
@@ -53,7 +56,8 @@ final class CsvPrinter implements RecordPrinter {
     public void setHeaders(ServerResponse response) {
         SaveRoute.setFileHeaders(response, MediaTypes.CSV + "; charset=utf-8", contents.topic() + ".csv");
         if (!missing.isEmpty()) {
-            response.header(MISSING_COLUMNS, missing.stream().map(String::valueOf).collect(Collectors.joining(",")));
+            response.header(
+                    MISSING_COLUMNS, missing.stream().map(String::valueOf).collect(Collectors.joining(",")));
         }
     }
 
@@ -61,18 +65,29 @@ final class CsvPrinter implements RecordPrinter {
     @Override
     public void heading(JsonOut out) {
         if (hasHeading) {
-            row(isForSpreadsheet ? "\ufeff" : "", Objects.requireNonNullElse(columns, CsvDump.COLUMNS).stream().map(CsvCells::escape).toList(), out);
+            row(
+                    isForSpreadsheet ? "\ufeff" : "",
+                    Objects.requireNonNullElse(columns, CsvDump.COLUMNS).stream()
+                            .map(CsvCells::escape)
+                            .toList(),
+                    out);
         }
     }
 
     @Override
     public void print(int partition, LogRecord record, JsonOut out) {
         if (columns == null) {
-            row("", CsvDump.cells(contents.topic(), partition, record, data -> text(JsonPrinter.array(data))).stream().map(cell -> escape(cell, false)).toList(), out);
+            row(
+                    "",
+                    CsvDump.cells(contents.topic(), partition, record, data -> text(JsonPrinter.array(data))).stream()
+                            .map(cell -> escape(cell, false))
+                            .toList(),
+                    out);
             return;
         }
         Optional<RecordContents.Content> value = contents.of(RecordPart.VALUE, record);
-        Map<String, byte[]> members = value.map(content -> members(content.bytes(), partition, record)).orElse(Map.of());
+        Map<String, byte[]> members = value.map(content -> members(content.bytes(), partition, record))
+                .orElse(Map.of());
         List<String> cells = new ArrayList<>(columns.size());
         for (String name : columns) {
             Optional<byte[]> member = RawJson.member(members, name);
@@ -117,7 +132,11 @@ final class CsvPrinter implements RecordPrinter {
             return json(content.bytes());
         }
         String text = text(content.bytes());
-        return escape(text != null && !CONTROL.matcher(text).find() ? text : "base64:" + CsvDump.base64(ByteBuffer.wrap(content.bytes())), false);
+        return escape(
+                text != null && !CONTROL.matcher(text).find()
+                        ? text
+                        : "base64:" + CsvDump.base64(ByteBuffer.wrap(content.bytes())),
+                false);
     }
 
     private String json(byte[] member) {

@@ -1,12 +1,14 @@
 package io.jofka.node.records.files;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import io.jofka.node.rest.data.json.JsonOut;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.node.rest.data.json.JsonOut;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One record for each row of a table: a JSON object with the names of the header, and the cells as strings. A {@link CsvDump}
  * gives its records back.
@@ -37,13 +39,16 @@ final class CsvRecords implements FileRecords {
         table.readHeader();
         List<String> names = table.names();
         String keyField = options.keyField();
-        isDump = names.equals(CsvDump.COLUMNS) && keyField == null && !options.mapping().isUsed();
+        isDump = names.equals(CsvDump.COLUMNS)
+                && keyField == null
+                && !options.mapping().isUsed();
         if (isDump || names.isEmpty()) {
             return List.of();
         }
         List<@Nullable String> mapped = options.mapping().fields(names, reader.columns(), notes);
         if (keyField != null) {
-            List<String> similar = names.stream().filter(keyField::equalsIgnoreCase).toList();
+            List<String> similar =
+                    names.stream().filter(keyField::equalsIgnoreCase).toList();
             keyColumn = !names.contains(keyField) && mapped.contains(keyField)
                     ? mapped.indexOf(keyField)
                     : ColumnMapping.require(names, similar.size() == 1 ? similar.getFirst() : keyField, " for the key");
@@ -74,13 +79,15 @@ final class CsvRecords implements FileRecords {
                 }
             }
         }
-        return new FileRecord(keyColumn < 0 ? null : key(cells.get(keyColumn)), RawJson.bytes(out.raw('}')), FileRecord.Kind.ROW);
+        return new FileRecord(
+                keyColumn < 0 ? null : key(cells.get(keyColumn)), RawJson.bytes(out.raw('}')), FileRecord.Kind.ROW);
     }
 
     private @Nullable String text(String cell) {
         String text = CsvCells.unescape(cell);
         if (text.length() < cell.length() && cell.startsWith("'")) {
-            notes.accept("An apostrophe before =, +, - or @ marks text for spreadsheets, and is removed; write two to keep one.");
+            notes.accept(
+                    "An apostrophe before =, +, - or @ marks text for spreadsheets, and is removed; write two to keep one.");
         }
         return options.mapping().nulls().contains(text) ? null : text;
     }
@@ -91,7 +98,8 @@ final class CsvRecords implements FileRecords {
             notes.accept("Rows with an empty " + options.keyField() + " have no key.");
             return null;
         } else if (SHORTENED.matcher(key).matches()) {
-            notes.accept("Some keys look like 1.23457E+15, as if a spreadsheet has rounded them; different rows may then share a key.");
+            notes.accept(
+                    "Some keys look like 1.23457E+15, as if a spreadsheet has rounded them; different rows may then share a key.");
         }
         return key.getBytes(UTF_8);
     }

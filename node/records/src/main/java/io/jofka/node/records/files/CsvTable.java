@@ -1,27 +1,28 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayList;
-import java.io.ByteArrayInputStream;
-import java.util.Collections;
-import java.util.function.Consumer;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.CharMatcher;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.jofka.node.rest.Parameters;
-import io.jofka.node.rest.ProblemException;
-import java.io.SequenceInputStream;
 import java.util.Set;
-import java.io.UncheckedIOException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import com.google.common.base.CharMatcher;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The header and the rows of a CSV or TSV file. Methods throw {@link InvalidFile}. */
 final class CsvTable {
@@ -46,7 +47,10 @@ final class CsvTable {
         layout = CsvLayout.of(in.sample(), options);
         // one character for each byte, so that an invalid one is reported with its row
         InputStream end = new ByteArrayInputStream(("\n" + END).getBytes(ISO_8859_1));
-        rows = CsvLayout.reader(layout.delimiter(), options.hasQuotes(), new InputStreamReader(new SequenceInputStream(in, end), ISO_8859_1))
+        rows = CsvLayout.reader(
+                        layout.delimiter(),
+                        options.hasQuotes(),
+                        new InputStreamReader(new SequenceInputStream(in, end), ISO_8859_1))
                 .iterator();
     }
 
@@ -72,14 +76,16 @@ final class CsvTable {
         List<String> cells = nextCells();
         if (cells == null) {
             line = 0;
-            InvalidFile.throwIf(options.headerLine() != null, "The file ends before line " + options.headerLine() + ".");
+            InvalidFile.throwIf(
+                    options.headerLine() != null, "The file ends before line " + options.headerLine() + ".");
             return;
         }
         header = cells;
         name(cells);
         String columns = Parameters.abbreviate(String.join(", ", names));
         if (line > 1 && options.headerLine() == null) {
-            notes.accept("The header is in line " + line + ", with the columns " + columns + "; the lines above it are skipped.");
+            notes.accept("The header is in line " + line + ", with the columns " + columns
+                    + "; the lines above it are skipped.");
         } else if (!layout.hasNumbers() && options.headerLine() == null && !names.equals(CsvDump.COLUMNS)) {
             notes.accept("The first row is taken for the header, with the columns " + columns + ".");
         }
@@ -93,7 +99,8 @@ final class CsvTable {
         Set<String> distinct = new LinkedHashSet<>();
         for (String cell : given) {
             String name = cell.isEmpty() ? "column" + (distinct.size() + 1) : cell;
-            InvalidFile.throwIf(!distinct.add(name), "There are two columns named '" + Parameters.abbreviate(name) + "'.");
+            InvalidFile.throwIf(
+                    !distinct.add(name), "There are two columns named '" + Parameters.abbreviate(name) + "'.");
         }
         names = List.copyOf(distinct);
     }
@@ -117,8 +124,9 @@ final class CsvTable {
             notes.accept("Some rows have fewer cells than the header; the missing ones are empty.");
             cells.addAll(Collections.nCopies(names.size() - cells.size(), ""));
         } else if (!cells.stream().skip(names.size()).allMatch(String::isBlank)) {
-            throw new InvalidFile("The row has " + cells.size() + " cells, but there are " + names.size()
-                    + " columns. A cell that contains the separator needs quotes; ?delimiter and ?headerLine say what the table is.");
+            throw new InvalidFile(
+                    "The row has " + cells.size() + " cells, but there are " + names.size()
+                            + " columns. A cell that contains the separator needs quotes; ?delimiter and ?headerLine say what the table is.");
         }
         return cells.subList(0, names.size());
     }
@@ -132,7 +140,9 @@ final class CsvTable {
                 in.endRecord();
                 String last = row.getFields().getLast();
                 InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT);
-                if (line >= layout.headerLine() && CsvLayout.extent(row) > 0 && !(row.getFieldCount() == 1 && last.equals(END))) {
+                if (line >= layout.headerLine()
+                        && CsvLayout.extent(row) > 0
+                        && !(row.getFieldCount() == 1 && last.equals(END))) {
                     return cells(row);
                 }
             }
@@ -142,7 +152,8 @@ final class CsvTable {
             if (e.getCause() instanceof InvalidFile || e.getCause() instanceof ProblemException) {
                 throw (RuntimeException) e.getCause();
             }
-            throw new InvalidFile("The row is not valid CSV; a quote inside quotes is written twice." + QUOTES_ARE_TEXT);
+            throw new InvalidFile(
+                    "The row is not valid CSV; a quote inside quotes is written twice." + QUOTES_ARE_TEXT);
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -151,7 +162,9 @@ final class CsvTable {
     private List<String> cells(CsvRecord row) {
         List<String> cells = new ArrayList<>(row.getFieldCount());
         for (String bytes : row.getFields()) {
-            String cell = CharMatcher.ascii().matchesAllOf(bytes) ? bytes : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
+            String cell = CharMatcher.ascii().matchesAllOf(bytes)
+                    ? bytes
+                    : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
             if (layout.delimiter() == '\t' && cell.contains("\n") && cell.contains("\t")) {
                 notes.accept("A cell in quotes has line breaks and tabs." + QUOTES_ARE_TEXT);
             }

@@ -1,10 +1,11 @@
 package io.jofka.node.records.files;
 
-import io.jofka.node.metadata.ClusterImage;
-import java.util.function.Consumer;
 import io.jofka.api.batch.Partitioner;
-import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.records.produce.TopicTarget;
+import io.jofka.node.records.read.RecordWriter;
+import java.util.function.Consumer;
+
 /**
  * Chooses the partitions of records that come from a dump. They keep their numbers, unless their topic had another number of
  * partitions: then keys have to be where producers will put them.
@@ -21,15 +22,22 @@ record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitio
         } else if (repartitions || (source != null && hasOtherCount(source))) {
             return key == null ? partition % count : -1;
         } else if (partition >= count) {
-            throw new InvalidFile(target.topic().name() + " has no partition " + partition + "; add ?repartition=true to let the keys choose.");
-        } else if (source != null && key != null && record.key().kind() == FileRecord.Kind.STORED && Partitioner.forKey(key, count) != partition) {
-            notes.accept("Records keep their partitions, but producers would put some keys into others; ?repartition=true lets the keys choose.");
+            throw new InvalidFile(target.topic().name() + " has no partition " + partition
+                    + "; add ?repartition=true to let the keys choose.");
+        } else if (source != null
+                && key != null
+                && record.key().kind() == FileRecord.Kind.STORED
+                && Partitioner.forKey(key, count) != partition) {
+            notes.accept(
+                    "Records keep their partitions, but producers would put some keys into others; ?repartition=true lets the keys choose.");
         }
         return partition;
     }
 
     private boolean hasOtherCount(String source) {
-        return image.topic(source).filter(topic -> topic.partitions().size() != target.partitions()).isPresent()
+        return image.topic(source)
+                        .filter(topic -> topic.partitions().size() != target.partitions())
+                        .isPresent()
                 && RecordWriter.mayDescribe().test(source);
     }
 }

@@ -1,8 +1,9 @@
 package io.jofka.node.records.files;
 
-import java.util.function.Consumer;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+
 /** How a file holds its records. */
 enum FileFormat {
     LINES,
@@ -37,13 +38,16 @@ enum FileFormat {
         } else if (first.startsWith("{") && first.contains("\"partition\":") && first.contains("\"offset\":")) {
             return JSON;
         }
-        return SEVERAL_LINES_OF_JSON.matcher(start).lookingAt() || first.matches("(\\[\\s*)?\\{\\s*[\"}].*") ? VALUES : LINES;
+        return SEVERAL_LINES_OF_JSON.matcher(start).lookingAt() || first.matches("(\\[\\s*)?\\{\\s*[\"}].*")
+                ? VALUES
+                : LINES;
     }
 
     /** The format of a request that names none: lines, unless that would cut JSON to pieces. Notes what else the file may be. */
     static FileFormat byDefault(String name, String start, Consumer<String> notes) {
         if (SEVERAL_LINES_OF_JSON.matcher(start).lookingAt()) {
-            notes.accept("It is read as JSON, with one record for each value or element; for a dump of records use ?format=json.");
+            notes.accept(
+                    "It is read as JSON, with one record for each value or element; for a dump of records use ?format=json.");
             return VALUES;
         }
         FileFormat likely = guess(name, start);
@@ -51,7 +55,9 @@ enum FileFormat {
             notes.accept("Each line is stored as it is, also the header; ?format=csv reads rows.");
         } else if (likely == JSON) {
             notes.accept("Each line is stored as a value; ?format=json restores the records of a dump.");
-        } else if (likely == VALUES && start.strip().startsWith("[") && start.strip().lines().count() == 1) {
+        } else if (likely == VALUES
+                && start.strip().startsWith("[")
+                && start.strip().lines().count() == 1) {
             notes.accept("The array is stored as one record; ?format=values stores its elements.");
         }
         return LINES;

@@ -1,28 +1,29 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayList;
-import io.jofka.node.records.produce.ChunkedProduce;
-import java.util.Collection;
-import io.jofka.node.rest.transport.ConnectionGuard;
-import java.io.EOFException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
-import java.util.HashMap;
-import java.io.IOException;
-import io.jofka.node.rest.data.json.JsonOut;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.RecordEncoder;
-import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.data.schema.RecordPart;
-import io.helidon.webserver.http.ServerRequest;
+import io.jofka.node.rest.transport.ConnectionGuard;
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One request that loads a file. It reads the file once to check every record, and then again to store them, so that a fault
@@ -47,7 +48,13 @@ final class FileLoad {
     private List<String> columns = List.of();
     private long count;
 
-    FileLoad(ServerRequest request, ChunkedProduce produce, RecordCompletion completion, UploadedFile file, FileOptions options, Set<String> notes) {
+    FileLoad(
+            ServerRequest request,
+            ChunkedProduce produce,
+            RecordCompletion completion,
+            UploadedFile file,
+            FileOptions options,
+            Set<String> notes) {
         this.request = request;
         this.produce = produce;
         this.completion = completion;
@@ -108,7 +115,9 @@ final class FileLoad {
             prepare(fields, value);
             if (value.kind() == FileRecord.Kind.PLAIN || value.kind() == FileRecord.Kind.ROW) {
                 encodes = true;
-                messages.removeIf(name -> messages.size() > 1 && !name.equals(messages.getFirst()) && !completion.fitsMessage(value, name));
+                messages.removeIf(name -> messages.size() > 1
+                        && !name.equals(messages.getFirst())
+                        && !completion.fitsMessage(value, name));
             }
             if (preview.size() < PREVIEW_RECORDS) {
                 preview.add(new Sample(all.line(), text(record.key().bytes()), text(value.bytes())));
@@ -118,13 +127,15 @@ final class FileLoad {
             }
         }
         columns = all.columns();
-        produce.olderSchema().ifPresent(id -> notes.add("Some records get the types and defaults of the older schema " + id
-                + ", as they did before the schema changed; ?valueSchemaId selects another one."));
+        produce.olderSchema()
+                .ifPresent(id -> notes.add("Some records get the types and defaults of the older schema " + id
+                        + ", as they did before the schema changed; ?valueSchemaId selects another one."));
         if (encodes && messages.size() > 1) {
             count = 0;
             return Optional.of(Problem.of(
                             Fault.INVALID_RECORD,
-                            "The values fit the messages " + String.join(" and ", messages) + ". Choose one with ?valueMessage.")
+                            "The values fit the messages " + String.join(" and ", messages)
+                                    + ". Choose one with ?valueMessage.")
                     .extra(described()));
         }
         return Optional.empty();
@@ -135,13 +146,17 @@ final class FileLoad {
             produce.prepare(fields);
         } catch (ProblemException rejected) {
             Problem problem = rejected.problem();
-            RecordEncoder values = produce.encoder(RecordPart.VALUE);
+            
             boolean isAboutValue = problem.detail().startsWith("Invalid value");
             String advice = isAboutValue && value.kind() == FileRecord.Kind.STORED
                     ? " A dump is stored byte for byte; ?format=values encodes plain JSON."
-                    : isAboutValue && values.isTyped() && !values.isRequired() ? " To store it without the schema, add ?encode=false." : "";
+                    : isAboutValue ? completion.adviceWithoutSchema() : "";
             throw new ProblemException(Problem.of(
-                    problem.fault(), problem.detail().replaceAll("\\bvalue(SchemaId|Message)\\b", "?$0").replaceFirst("\\.?$", ".") + advice));
+                    problem.fault(),
+                    problem.detail()
+                                    .replaceAll("\\bvalue(SchemaId|Message)\\b", "?$0")
+                                    .replaceFirst("\\.?$", ".")
+                            + advice));
         }
     }
 
@@ -156,7 +171,8 @@ final class FileLoad {
         if (line > 0) {
             members.put("line", line);
         }
-        return Problem.of(problem.fault(), (line > 0 ? "Line " + line + ": " : "") + problem.detail()).extra(members);
+        return Problem.of(problem.fault(), (line > 0 ? "Line " + line + ": " : "") + problem.detail())
+                .extra(members);
     }
 
     /** What a form needs to offer other options. */
@@ -184,7 +200,8 @@ final class FileLoad {
         } catch (ProblemException failed) {
             throw new ProblemException(produce.interrupted(failed.problem(), count));
         } catch (IOException e) {
-            throw new ProblemException(produce.interrupted(Problem.of(Fault.STORAGE_OFFLINE, "The node cannot read the file from its disk again."), count));
+            throw new ProblemException(produce.interrupted(
+                    Problem.of(Fault.STORAGE_OFFLINE, "The node cannot read the file from its disk again."), count));
         }
     }
 
@@ -194,14 +211,20 @@ final class FileLoad {
 
     /** The members of the result, in an open object. */
     JsonOut result(boolean withPreview) {
-        JsonOut out = new JsonOut(512).ascii("{\"records\":").number(count).ascii(",\"format\":").string(format());
+        JsonOut out = new JsonOut(512)
+                .ascii("{\"records\":")
+                .number(count)
+                .ascii(",\"format\":")
+                .string(format());
         strings(out.ascii(",\"columns\":"), columns());
         strings(out.ascii(",\"notes\":"), notes);
         for (int i = 0; withPreview && i < preview.size(); i++) {
             Sample sample = preview.get(i);
             out.ascii(i == 0 ? ",\"preview\":[" : ",").ascii("{\"line\":").number(sample.line());
-            Optional.ofNullable(sample.key()).ifPresent(key -> out.ascii(",\"key\":").string(key));
-            Optional.ofNullable(sample.value()).ifPresent(value -> out.ascii(",\"value\":").string(value));
+            Optional.ofNullable(sample.key())
+                    .ifPresent(key -> out.ascii(",\"key\":").string(key));
+            Optional.ofNullable(sample.value())
+                    .ifPresent(value -> out.ascii(",\"value\":").string(value));
             out.ascii(i == preview.size() - 1 ? "}]" : "}");
         }
         return out;
@@ -213,5 +236,6 @@ final class FileLoad {
         out.raw(']');
     }
 
-    private record Sample(long line, @Nullable String key, @Nullable String value) {}
+    private record Sample(
+            long line, @Nullable String key, @Nullable String value) {}
 }

@@ -1,18 +1,19 @@
 package io.jofka.node.records.files;
 
-import java.nio.charset.Charset;
-import java.time.DateTimeException;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Locale;
-import io.jofka.node.rest.data.exchange.MediaTypes;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import java.util.stream.Stream;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import java.nio.charset.Charset;
+import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The parameters that say how to read a file. Those that are not given are null.
  *
@@ -31,38 +32,62 @@ record FileOptions(
         ColumnMapping mapping,
         Notation notation,
         long firstLine) {
-    private static final List<String> OF_TABLES = List.of("delimiter", "headerLine", "columns", "quotes", "rename", "drop", "null");
+    private static final List<String> OF_TABLES =
+            List.of("delimiter", "headerLine", "columns", "quotes", "rename", "drop", "null");
     private static final List<String> OF_CELLS = List.of("decimalSeparator", "dateOrder", "timeZone");
 
     /** Where the table is in a CSV file. */
-    record Table(@Nullable Character delimiter, @Nullable Integer headerLine, @Nullable List<String> columns, boolean hasQuotes) {}
+    record Table(
+            @Nullable Character delimiter,
+            @Nullable Integer headerLine,
+            @Nullable List<String> columns,
+            boolean hasQuotes) {}
 
     /** How cells have numbers and times. */
     record Notation(
-            NumberCells.@Nullable Separator decimalSeparator, TimeCells.@Nullable Order dateOrder, @Nullable ZoneId timeZone) {}
+            NumberCells.@Nullable Separator decimalSeparator,
+            TimeCells.@Nullable Order dateOrder,
+            @Nullable ZoneId timeZone) {}
 
     /** Throws a problem for parameters that are invalid or would have no effect. */
     static FileOptions of(Parameters params, String mediaType) {
         String name = params.text("name", 1_000).orElse("");
         String given = params.choice("format", "auto", "auto", "lines", "csv", "tsv", "values", "json", "whole");
-        FileFormat format = given.equals("auto") ? implied(params, name, mediaType) : FileFormat.valueOf(given.toUpperCase(Locale.ROOT));
+        FileFormat format = given.equals("auto")
+                ? implied(params, name, mediaType)
+                : FileFormat.valueOf(given.toUpperCase(Locale.ROOT));
         check(params, Objects.requireNonNullElse(format, FileFormat.LINES));
         return new FileOptions(
                 format,
                 params.has("format"),
                 name,
                 parse(params, "encoding", Charset::forName, "an encoding such as windows-1252"),
-                params.text("keySeparator").map(text -> text.replace("\\t", "\t").replace("\\0", "\0")).orElse(null),
+                params.text("keySeparator")
+                        .map(text -> text.replace("\\t", "\t").replace("\\0", "\0"))
+                        .orElse(null),
                 params.text("keyField").orElse(null),
                 new Table(
-                        params.text("delimiter").map(text -> text.replace("\\t", "\t").charAt(0)).or(() -> Optional.of('\t').filter(_ -> format == FileFormat.TSV)).orElse(null),
+                        params.text("delimiter")
+                                .map(text -> text.replace("\\t", "\t").charAt(0))
+                                .or(() -> Optional.of('\t').filter(_ -> format == FileFormat.TSV))
+                                .orElse(null),
                         params.has("headerLine") ? params.integer("headerLine", 1, Integer.MAX_VALUE, 1) : null,
-                        params.text("columns").map(text -> List.of(text.split(",", -1))).orElse(null),
+                        params.text("columns")
+                                .map(text -> List.of(text.split(",", -1)))
+                                .orElse(null),
                         params.flag("quotes").orElse(true)),
                 ColumnMapping.of(params),
                 new Notation(
-                        parse(params, "decimalSeparator", text -> NumberCells.Separator.valueOf(text.toUpperCase(Locale.ROOT)), "point or comma"),
-                        parse(params, "dateOrder", text -> TimeCells.Order.valueOf(text.toUpperCase(Locale.ROOT)), "dmy, mdy or ymd"),
+                        parse(
+                                params,
+                                "decimalSeparator",
+                                text -> NumberCells.Separator.valueOf(text.toUpperCase(Locale.ROOT)),
+                                "point or comma"),
+                        parse(
+                                params,
+                                "dateOrder",
+                                text -> TimeCells.Order.valueOf(text.toUpperCase(Locale.ROOT)),
+                                "dmy, mdy or ymd"),
                         parse(params, "timeZone", ZoneId::of, "a zone such as UTC, Europe/Berlin or +01:00")),
                 params.integer("firstLine", 1, Long.MAX_VALUE / 2, 1L));
     }
@@ -91,24 +116,50 @@ record FileOptions(
     private static void check(Parameters params, FileFormat format) {
         boolean isDump = format == FileFormat.JSON;
         boolean hasKeys = params.has("keySeparator") || params.has("keyField");
-        rejectIf(params, "keySeparator", format != FileFormat.LINES, "is only for ?format=lines; ?keyField names a column or a member");
+        rejectIf(
+                params,
+                "keySeparator",
+                format != FileFormat.LINES,
+                "is only for ?format=lines; ?keyField names a column or a member");
         rejectIf(params, "keySeparator", params.text("keySeparator").orElse("").isEmpty(), "must not be empty");
-        rejectIf(params, "keyField", !format.isTable() && format != FileFormat.VALUES, "is only for ?format=csv, tsv and values");
+        rejectIf(
+                params,
+                "keyField",
+                !format.isTable() && format != FileFormat.VALUES,
+                "is only for ?format=csv, tsv and values");
         OF_TABLES.forEach(name -> rejectIf(params, name, !format.isTable(), "is only for ?format=csv and tsv"));
-        OF_CELLS.forEach(name -> rejectIf(params, name, isDump || format == FileFormat.WHOLE, "is not for ?format=json and whole"));
+        OF_CELLS.forEach(name ->
+                rejectIf(params, name, isDump || format == FileFormat.WHOLE, "is not for ?format=json and whole"));
         rejectIf(params, "delimiter", format != FileFormat.CSV, "is only for ?format=csv");
-        rejectIf(params, "delimiter", !params.text("delimiter").orElse("").matches("\\\\t|[\\t -!#-~]"), "must be one ASCII character other than a quote, or \\t");
-        rejectIf(params, "columns", params.has("headerLine"), "is for files without a header, so it excludes ?headerLine");
-        rejectIf(params, "encoding", format == FileFormat.WHOLE, "is not for ?format=whole, which stores the bytes unchanged");
+        rejectIf(
+                params,
+                "delimiter",
+                !params.text("delimiter").orElse("").matches("\\\\t|[\\t -!#-~]"),
+                "must be one ASCII character other than a quote, or \\t");
+        rejectIf(
+                params,
+                "columns",
+                params.has("headerLine"),
+                "is for files without a header, so it excludes ?headerLine");
+        rejectIf(
+                params,
+                "encoding",
+                format == FileFormat.WHOLE,
+                "is not for ?format=whole, which stores the bytes unchanged");
         rejectIf(params, "key", hasKeys, "is for records without keys, so it excludes ?keySeparator and ?keyField");
-        rejectIf(params, "tombstones", format.isTable() || format == FileFormat.VALUES, "is only for ?format=lines, json and whole");
+        rejectIf(
+                params,
+                "tombstones",
+                format.isTable() || format == FileFormat.VALUES,
+                "is only for ?format=lines, json and whole");
         rejectIf(
                 params,
                 "repartition",
                 params.has("partition") || hasKeys || (!isDump && format != FileFormat.CSV),
                 "is only for dumps, with ?format=json or csv, and excludes ?partition and ?keyField");
         Stream.of("valueSchemaId", "valueMessage", "original")
-                .forEach(name -> rejectIf(params, name, isDump, "is not for ?format=json, whose records have their own schemas"));
+                .forEach(name -> rejectIf(
+                        params, name, isDump, "is not for ?format=json, whose records have their own schemas"));
         rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for ?dryRun");
     }
 

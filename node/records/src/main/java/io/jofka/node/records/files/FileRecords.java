@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** The records of a file in one format. Methods throw {@link InvalidFile}. */
 interface FileRecords {
     /** Null at the end. */

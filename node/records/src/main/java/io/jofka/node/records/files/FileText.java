@@ -1,23 +1,25 @@
 package io.jofka.node.records.files;
 
-import java.util.Arrays;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.jofka.api.json.Utf8;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.io.Reader;
-import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
-import io.jofka.api.json.Utf8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
 /** The text of a file: unpacks gzip, converts to UTF-8, and recognizes what is no text. Not thread-safe. */
 final class FileText extends InputStream {
     private static final int BUFFER_BYTES = 1 << 16;
@@ -69,7 +71,9 @@ final class FileText extends InputStream {
             restart(new StrictGzip(rest(), BUFFER_BYTES));
         }
         String start = isStart ? sample() : "";
-        Charset charset = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff") ? StandardCharsets.UTF_16 : encoding;
+        Charset charset = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff")
+                ? StandardCharsets.UTF_16
+                : encoding;
         if (start.startsWith("\u00ef\u00bb\u00bf")) {
             at = 3;
         } else if (charset != null) {
@@ -93,9 +97,12 @@ final class FileText extends InputStream {
         BINARY.forEach((mark, advice) -> InvalidFile.throwIf(start.startsWith(mark), "It is " + advice));
         InvalidFile.throwIf(start.startsWith("ustar", TAR_MARK), "It is a tar archive: " + UNPACK);
         if (start.matches("(?s)([^\0]\0){2}.*|(\0[^\0]){2}.*")) {
-            throw new InvalidFile("It is UTF-16 without a byte order mark: add ?encoding=" + (start.charAt(0) == 0 ? "UTF-16BE." : "UTF-16LE."));
+            throw new InvalidFile("It is UTF-16 without a byte order mark: add ?encoding="
+                    + (start.charAt(0) == 0 ? "UTF-16BE." : "UTF-16LE."));
         }
-        long controls = start.chars().filter(c -> c < ' ' && "\t\n\r\f\33".indexOf(c) < 0).count();
+        long controls = start.chars()
+                .filter(c -> c < ' ' && "\t\n\r\f\33".indexOf(c) < 0)
+                .count();
         InvalidFile.throwIf(
                 !allowsBytes && controls > 1 && controls * 50 > start.length() && !Utf8.isValid(buffer, at, end),
                 "It is binary: cut it at line feeds with ?format=lines, or " + WHOLE);
@@ -148,8 +155,9 @@ final class FileText extends InputStream {
     static byte[] requireUtf8(byte[] bytes) {
         if (!Utf8.isValid(bytes, 0, bytes.length)) {
             int wrong = Utf8.faultAt(bytes, 0, bytes.length);
-            throw new InvalidFile("Byte %d (0x%02x) is not UTF-8. Name the encoding, for example with ?encoding=windows-1252."
-                    .formatted(wrong + 1, bytes[wrong]));
+            throw new InvalidFile(
+                    "Byte %d (0x%02x) is not UTF-8. Name the encoding, for example with ?encoding=windows-1252."
+                            .formatted(wrong + 1, bytes[wrong]));
         }
         return bytes;
     }

@@ -1,6 +1,7 @@
 package io.jofka.node.records.files;
 
 import java.io.Serial;
+
 /** The content of a file cannot be read. The message is a sentence for the user. Has no stack trace. */
 final class InvalidFile extends RuntimeException {
     @Serial

@@ -1,33 +1,50 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayDeque;
-import java.util.Base64;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
-import java.time.DateTimeException;
-import java.util.Deque;
-import java.util.function.Function;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.json.Utf8;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
-import io.jofka.api.batch.RecordHeader;
-import java.util.stream.Stream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import io.jofka.api.json.Utf8;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Whole records as JSON, as {@link JsonPrinter}, the reads of REST and {@code kcat -J} print them. */
 final class JsonDump implements FileRecords {
     private static final String AS_VALUES = "to store each one as a value, use ?format=values.";
     private static final List<String> MEMBERS = List.of(
-            "key", "keyBase64", "keySchemaId", "keyMessage", "keyError", "value", "valueBase64", "valueSchemaId", "valueMessage",
-            "valueError", "headers", "partition", "timestamp", "timestampMs", "topic", "offset");
-    private static final List<String> OF_KCAT = List.of("key", "payload", "headers", "partition", "ts", "tstype", "broker", "topic", "offset");
+            "key",
+            "keyBase64",
+            "keySchemaId",
+            "keyMessage",
+            "keyError",
+            "value",
+            "valueBase64",
+            "valueSchemaId",
+            "valueMessage",
+            "valueError",
+            "headers",
+            "partition",
+            "timestamp",
+            "timestampMs",
+            "topic",
+            "offset");
+    private static final List<String> OF_KCAT =
+            List.of("key", "payload", "headers", "partition", "ts", "tstype", "broker", "topic", "offset");
 
     private final JsonSplitter texts;
     private final Consumer<String> notes;
@@ -62,7 +79,9 @@ final class JsonDump implements FileRecords {
         InvalidFile.throwIf(
                 records[0] != '[' || Stream.of("records", "atEnd", "problem").noneMatch(members::containsKey),
                 "This is neither a record nor a page of records; " + AS_VALUES);
-        if (members.containsKey("problem") || members.containsKey("unavailable") || members.getOrDefault("atEnd", records)[0] == 'f') {
+        if (members.containsKey("problem")
+                || members.containsKey("unavailable")
+                || members.getOrDefault("atEnd", records)[0] == 'f') {
             notes.accept("The dump ends before the end of its topic.");
         }
         page.addAll(RawJson.items(records));
@@ -72,7 +91,8 @@ final class JsonDump implements FileRecords {
     private static FileRecord ofBinary(byte[] json) {
         FileRecord read = record(object(new String(json, ISO_8859_1).getBytes(UTF_8)));
         UnaryOperator<byte[]> asBytes = text -> new String(text, UTF_8).getBytes(ISO_8859_1);
-        Function<FileRecord.Part, FileRecord.Part> part = one -> one.bytes() == null ? one : new FileRecord.Part(asBytes.apply(one.bytes()), one.kind());
+        Function<FileRecord.Part, FileRecord.Part> part =
+                one -> one.bytes() == null ? one : new FileRecord.Part(asBytes.apply(one.bytes()), one.kind());
         return new FileRecord(
                 part.apply(read.key()),
                 part.apply(read.value()),
@@ -93,7 +113,9 @@ final class JsonDump implements FileRecords {
     }
 
     private static FileRecord record(Map<String, byte[]> members) {
-        InvalidFile.throwIf(members.containsKey("valueTruncated") || members.containsKey("unreadable"), "The dump does not have the whole record.");
+        InvalidFile.throwIf(
+                members.containsKey("valueTruncated") || members.containsKey("unreadable"),
+                "The dump does not have the whole record.");
         boolean isOfKcat = members.containsKey("payload") && members.containsKey("offset");
         requireKnown(members, isOfKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES);
         byte[] topic = members.get("topic");
@@ -112,13 +134,15 @@ final class JsonDump implements FileRecords {
         byte[] message = members.get(name + "Message");
         return schemaId < 0 || RawJson.isNull(json)
                 ? new FileRecord.Part(bytes(members, name), FileRecord.Kind.STORED)
-                : new FileRecord.Part(json, FileRecord.Kind.DECODED, schemaId, message == null ? null : RawJson.string(message));
+                : new FileRecord.Part(
+                        json, FileRecord.Kind.DECODED, schemaId, message == null ? null : RawJson.string(message));
     }
 
     private static void requireKnown(Map<String, byte[]> members, List<String> known, String what, String advice) {
         for (String name : members.keySet()) {
             if (!known.contains(name)) {
-                throw new InvalidFile("Unknown member '" + Parameters.abbreviate(name) + "'; " + what + " can have " + String.join(", ", known) + advice);
+                throw new InvalidFile("Unknown member '" + Parameters.abbreviate(name) + "'; " + what + " can have "
+                        + String.join(", ", known) + advice);
             }
         }
     }
@@ -141,7 +165,8 @@ final class JsonDump implements FileRecords {
             InvalidFile.throwIf(ms < 0, "'timestamp' must not be before 1970.");
             return ms;
         } catch (DateTimeException | ArithmeticException noTime) {
-            throw new InvalidFile("'timestamp' must be a time such as 2026-01-31T08:00:00Z, not " + Parameters.abbreviate(text) + ".");
+            throw new InvalidFile("'timestamp' must be a time such as 2026-01-31T08:00:00Z, not "
+                    + Parameters.abbreviate(text) + ".");
         }
     }
 
@@ -161,7 +186,9 @@ final class JsonDump implements FileRecords {
     private static byte @Nullable [] bytes(Map<String, byte[]> members, String name) {
         requireOne(members, name, name + "Base64");
         byte[] base64 = members.get(name + "Base64");
-        return base64 == null || RawJson.isNull(base64) ? RawJson.text(members.get(name)) : base64(name + "Base64", RawJson.string(base64));
+        return base64 == null || RawJson.isNull(base64)
+                ? RawJson.text(members.get(name))
+                : base64(name + "Base64", RawJson.string(base64));
     }
 
     static byte[] base64(String name, String text) {
@@ -177,15 +204,20 @@ final class JsonDump implements FileRecords {
         if (json == null || RawJson.isNull(json)) {
             return List.of();
         } else if (json[0] == '{') {
-            return RawJson.members(json).entrySet().stream().map(member -> header(member.getKey(), RawJson.text(member.getValue()))).toList();
+            return RawJson.members(json).entrySet().stream()
+                    .map(member -> header(member.getKey(), RawJson.text(member.getValue())))
+                    .toList();
         }
         List<byte[]> items = json[0] == '[' ? RawJson.items(json) : List.of();
         boolean hasPairs = !items.isEmpty() && items.getFirst()[0] == '"';
         if (json[0] != '[' || (hasPairs && items.size() % 2 != 0)) {
-            throw new InvalidFile("'headers' must be an array of objects with name and value, not " + RawJson.quote(json) + ".");
+            throw new InvalidFile(
+                    "'headers' must be an array of objects with name and value, not " + RawJson.quote(json) + ".");
         }
         return hasPairs
-                ? IntStream.range(0, items.size() / 2).mapToObj(i -> header(RawJson.string(items.get(2 * i)), RawJson.text(items.get(2 * i + 1)))).toList()
+                ? IntStream.range(0, items.size() / 2)
+                        .mapToObj(i -> header(RawJson.string(items.get(2 * i)), RawJson.text(items.get(2 * i + 1))))
+                        .toList()
                 : items.stream().map(JsonDump::object).map(JsonDump::header).toList();
     }
 

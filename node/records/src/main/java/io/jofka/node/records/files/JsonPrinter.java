@@ -1,16 +1,16 @@
 package io.jofka.node.records.files;
 
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.api.json.JsonText;
-import io.jofka.api.batch.LogRecord;
-import io.jofka.node.rest.data.exchange.MediaTypes;
-import java.util.Optional;
-import io.jofka.api.batch.RecordHeader;
-import io.jofka.node.rest.data.schema.RecordPart;
-import io.jofka.node.records.read.RecordPrinter;
-import io.helidon.webserver.http.ServerResponse;
 import com.google.common.primitives.Bytes;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.json.JsonText;
+import io.jofka.node.records.read.RecordPrinter;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Prints each record as a line of JSON, from which {@link JsonDump} restores it. Objects and arrays are included as stored, other
@@ -24,8 +24,14 @@ record JsonPrinter(RecordContents contents) implements RecordPrinter {
 
     @Override
     public void print(int partition, LogRecord record, JsonOut out) {
-        out.ascii("{\"topic\":").string(contents.topic()).ascii(",\"partition\":").number(partition);
-        out.ascii(",\"offset\":").number(record.offset()).ascii(",\"timestampMs\":").number(record.timestampMs());
+        out.ascii("{\"topic\":")
+                .string(contents.topic())
+                .ascii(",\"partition\":")
+                .number(partition);
+        out.ascii(",\"offset\":")
+                .number(record.offset())
+                .ascii(",\"timestampMs\":")
+                .number(record.timestampMs());
         if (!record.headers().isEmpty()) {
             var _ = headers(record, out.ascii(",\"headers\":"));
         }
@@ -44,7 +50,8 @@ record JsonPrinter(RecordContents contents) implements RecordPrinter {
         }
         if (content.isDecoded()) {
             out.ascii(",\"" + name + "SchemaId\":").number(content.schemaId());
-            content.message().ifPresent(message -> out.ascii(",\"" + name + "Message\":").string(message));
+            content.message()
+                    .ifPresent(message -> out.ascii(",\"" + name + "Message\":").string(message));
         }
     }
 

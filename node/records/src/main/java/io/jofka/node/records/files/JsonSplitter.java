@@ -1,9 +1,10 @@
 package io.jofka.node.records.files;
 
-import java.io.IOException;
 import io.jofka.node.rest.data.json.JsonOut;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Cuts a text into JSON values: those that follow each other, on one line or several, and the elements of arrays among
  * them. It finds only their ends; the caller parses them.
@@ -106,7 +107,8 @@ final class JsonSplitter {
         int last = 0;
         for (int b = first; depth > 0 || (b > ' ' && b != ',' && b != ']'); b = read()) {
             InvalidFile.throwIf(
-                    b < 0 || (b == '{' && depth > 0 && "[,:".indexOf(last) < 0), "The value is not closed, or lacks a comma.");
+                    b < 0 || (b == '{' && depth > 0 && "[,:".indexOf(last) < 0),
+                    "The value is not closed, or lacks a comma.");
             text.raw((byte) b);
             depth += b == '{' || b == '[' ? 1 : b == '}' || b == ']' ? -1 : 0;
             last = b > ' ' ? b : last;

@@ -2,8 +2,9 @@ package io.jofka.node.records.files;
 
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** One record for each JSON value, or for each element of an array. */
 final class JsonValues implements FileRecords {
     private final JsonSplitter texts;
@@ -21,7 +22,8 @@ final class JsonValues implements FileRecords {
         if (text == null) {
             return null;
         }
-        InvalidFile.throwIf(texts.followsArray(), "More follows the array; for one array in each line, use ?format=lines.");
+        InvalidFile.throwIf(
+                texts.followsArray(), "More follows the array; for one array in each line, use ?format=lines.");
         byte[] json = RawJson.value(text);
         if (columns == null) {
             columns = List.copyOf(RawJson.members(json).keySet());

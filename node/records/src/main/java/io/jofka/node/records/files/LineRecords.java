@@ -1,11 +1,13 @@
 package io.jofka.node.records.files;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import io.jofka.api.json.Utf8;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.json.Utf8;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** One record for each line, without its LF or CR LF. Keys must be UTF-8; values are taken byte for byte. */
 final class LineRecords implements FileRecords {
     private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
@@ -58,7 +60,8 @@ final class LineRecords implements FileRecords {
     private FileRecord withKey(String key, String value) {
         if (!hasNotedQuotes && (key.startsWith("\"") || (value.startsWith("\"") && value.endsWith("\"")))) {
             hasNotedQuotes = true;
-            notes.accept("Line " + line + " has quotes, which ?keySeparator keeps; ?format=csv with ?keyField removes those of cells.");
+            notes.accept("Line " + line
+                    + " has quotes, which ?keySeparator keeps; ?format=csv with ?keyField removes those of cells.");
         }
         return record(FileText.requireUtf8(key.getBytes(ISO_8859_1)), value);
     }

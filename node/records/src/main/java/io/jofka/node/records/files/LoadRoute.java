@@ -1,24 +1,25 @@
 package io.jofka.node.records.files;
 
-import io.jofka.node.records.produce.ChunkedProduce;
-import io.jofka.node.rest.transport.ConnectionGuard;
-import io.jofka.node.rest.data.exchange.DataContext;
-import java.io.IOException;
-import io.jofka.node.rest.data.json.JsonOut;
-import java.util.LinkedHashSet;
-import java.util.List;
-import io.jofka.node.rest.data.exchange.MediaTypes;
-import io.jofka.node.controller.MetadataImages;
-import java.util.Optional;
-import io.jofka.node.rest.Parameters;
-import java.nio.file.Path;
-import io.jofka.node.rest.Problem;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.records.produce.ProduceRoutes;
+import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.records.produce.ProduceRoutes;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.transport.ConnectionGuard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import io.helidon.http.Status;
+
 /**
  * Serves {@code POST /topics/{t}/records/file}. Thread-safe.
  *
@@ -40,7 +41,8 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
         });
     }
 
-    private void load(ServerRequest request, ServerResponse response, String topic, Parameters params) throws IOException {
+    private void load(ServerRequest request, ServerResponse response, String topic, Parameters params)
+            throws IOException {
         FileOptions options = FileOptions.of(params, MediaTypes.withoutParameters(request.headers()));
         String part = params.choice("part", "whole", "whole", "more", "last");
         boolean isDryRun = params.flag("dryRun").orElse(false);
@@ -50,7 +52,9 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
         RecordCompletion completion = new RecordCompletion(context.limits(), images, chunks, params, notes::add);
         long maxRecordBytes = Math.max(
                 context.limits().maxLineBytes(),
-                Math.min(context.limits().maxBodyBytes(), (long) MAX_EXPANSION * chunks.target().maxMessageBytes()));
+                Math.min(
+                        context.limits().maxBodyBytes(),
+                        (long) MAX_EXPANSION * chunks.target().maxMessageBytes()));
         try (Upload upload = new Upload(directory, context.admission().bodies(), maxRecordBytes)) {
             byte[] digest = upload.receive(request);
             UploadedFile file = new UploadedFile(upload, options, notes);
@@ -66,10 +70,15 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
             });
             JsonOut out = load.result(isDryRun);
             if (part.equals("more")) {
-                out.ascii(",\"bytes\":").number(file.length()).ascii(",\"lines\":").number(file.lines());
+                out.ascii(",\"bytes\":")
+                        .number(file.length())
+                        .ascii(",\"lines\":")
+                        .number(file.lines());
             }
-            fault.ifPresent(problem -> context.responses().writeItemProblem(request, out.ascii(",\"problem\":"), problem));
-            context.responses().json(response, fault.isPresent() ? Status.MULTI_STATUS_207 : Status.OK_200, out.raw('}'));
+            fault.ifPresent(
+                    problem -> context.responses().writeItemProblem(request, out.ascii(",\"problem\":"), problem));
+            context.responses()
+                    .json(response, fault.isPresent() ? Status.MULTI_STATUS_207 : Status.OK_200, out.raw('}'));
         }
     }
 }

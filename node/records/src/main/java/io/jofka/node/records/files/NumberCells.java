@@ -1,11 +1,11 @@
 package io.jofka.node.records.files;
 
+import com.google.common.base.CharMatcher;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import com.google.common.base.CharMatcher;
 
 /** Reads numbers as spreadsheets show them, such as 19,90 and 1,250.00. */
 final class NumberCells {
@@ -19,8 +19,9 @@ final class NumberCells {
         Separator(String decimal, String thousands) {
             String grouped = "[1-9]\\d{0,2}(?<mark>[" + thousands + "\\h'\u2019])\\d{3}(?:\\k<mark>\\d{3}){0,12}";
             String indian = "[1-9]\\d?(?:" + thousands + "\\d\\d){1,12}" + thousands + "\\d{3}";
-            number = Pattern.compile("(?<sign>[-+\u2212]?)(?<whole>\\d{0,400}|" + grouped + (decimal.equals(",") ? "" : "|" + indian) + ")(?:"
-                    + decimal + "(?<fraction>\\d{1,400}))?(?<exponent>[eE][-+]?\\d{1,4})?");
+            number = Pattern.compile(
+                    "(?<sign>[-+\u2212]?)(?<whole>\\d{0,400}|" + grouped + (decimal.equals(",") ? "" : "|" + indian)
+                            + ")(?:" + decimal + "(?<fraction>\\d{1,400}))?(?<exponent>[eE][-+]?\\d{1,4})?");
         }
     }
 
@@ -42,7 +43,9 @@ final class NumberCells {
                 readings.put(
                         separator,
                         (parts.group("sign").isEmpty() || parts.group("sign").equals("+") ? "" : "-")
-                                + (parts.group("whole").isEmpty() ? "0" : CharMatcher.inRange('0', '9').retainFrom(parts.group("whole")))
+                                + (parts.group("whole").isEmpty()
+                                        ? "0"
+                                        : CharMatcher.inRange('0', '9').retainFrom(parts.group("whole")))
                                 + (parts.group("fraction") == null ? "" : "." + parts.group("fraction"))
                                 + Objects.requireNonNullElse(parts.group("exponent"), ""));
             }

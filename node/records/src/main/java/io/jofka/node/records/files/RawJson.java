@@ -1,21 +1,22 @@
 package io.jofka.node.records.files;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
-import java.util.function.Function;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.primitives.Bytes;
 import io.jofka.api.json.JsonFault;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.jofka.node.rest.Parameters;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import com.google.common.primitives.Bytes;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Takes JSON apart without changing how it is written. Methods throw {@link InvalidFile} if it is invalid. */
 final class RawJson {

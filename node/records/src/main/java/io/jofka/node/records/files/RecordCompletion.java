@@ -1,24 +1,26 @@
 package io.jofka.node.records.files;
 
-import java.nio.ByteBuffer;
-import io.jofka.node.records.produce.ChunkedProduce;
-import io.jofka.node.rest.data.schema.Columns;
-import java.util.function.Consumer;
-import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.api.fault.Fault;
-import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.api.json.JsonText;
-import java.util.List;
-import io.jofka.node.controller.MetadataImages;
-import org.jspecify.annotations.Nullable;
-import io.jofka.node.rest.Parameters;
-import io.jofka.node.records.produce.PartInput;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.schema.RecordEncoder;
-import io.jofka.node.records.produce.RecordFields;
-import io.jofka.api.batch.RecordHeader;
-import io.jofka.node.rest.data.schema.RecordPart;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonText;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.records.produce.PartInput;
+import io.jofka.node.records.produce.RecordFields;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.schema.Columns;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Turns the records of a file into those of its topic, with the parameters that apply to all of them. Not thread-safe. */
 final class RecordCompletion {
     private final DataLimits limits;
@@ -36,11 +38,17 @@ final class RecordCompletion {
     private final boolean isEdit;
 
     /** Throws a problem for invalid parameters. */
-    RecordCompletion(DataLimits limits, MetadataImages images, ChunkedProduce produce, Parameters params, Consumer<String> notes) {
+    RecordCompletion(
+            DataLimits limits,
+            MetadataImages images,
+            ChunkedProduce produce,
+            Parameters params,
+            Consumer<String> notes) {
         this.limits = limits;
         this.produce = produce;
         this.notes = notes;
-        partitions = new DumpPartitions(images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
+        partitions = new DumpPartitions(
+                images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
         key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
         headers = params.all("header").stream().map(RecordCompletion::header).toList();
         partition = params.integer("partition", 0, Integer.MAX_VALUE, -1);
@@ -52,20 +60,31 @@ final class RecordCompletion {
             produce.target().requirePartition(partition);
         }
         if (message != null && !encodesValues()) {
-            throw ProblemException.parameter("valueMessage", "?valueMessage needs a topic whose values have a schema, or ?valueSchemaId.");
+            throw ProblemException.parameter(
+                    "valueMessage", "?valueMessage needs a topic whose values have a schema, or ?valueSchemaId.");
         }
     }
 
     private static RecordHeader header(String pair) {
         int equals = pair.indexOf('=');
         if (equals < 1) {
-            throw ProblemException.parameter("header", "The header '" + Parameters.abbreviate(pair) + "' is not of the form NAME=VALUE.");
+            throw ProblemException.parameter(
+                    "header", "The header '" + Parameters.abbreviate(pair) + "' is not of the form NAME=VALUE.");
         }
-        return new RecordHeader(pair.substring(0, equals), ByteBuffer.wrap(pair.substring(equals + 1).getBytes(UTF_8)));
+        return new RecordHeader(
+                pair.substring(0, equals),
+                ByteBuffer.wrap(pair.substring(equals + 1).getBytes(UTF_8)));
     }
 
     boolean encodesValues() {
-        return schemaId != RecordEncoder.DEFAULT_SCHEMA || produce.encoder(RecordPart.VALUE).isTyped();
+        return schemaId != RecordEncoder.DEFAULT_SCHEMA
+                || produce.encoder(RecordPart.VALUE).isTyped();
+    }
+
+        /** A sentence to add to the problem of a value; empty if the topic requires its schema. */
+    String adviceWithoutSchema() {
+        RecordEncoder values = produce.encoder(RecordPart.VALUE);
+        return values.isTyped() && !values.isRequired() ? " To store it without the schema, add ?encode=false." : "";
     }
 
     /** The fields of the values. A schema that cannot be used has none; encoding a record tells why. */
@@ -80,7 +99,9 @@ final class RecordCompletion {
     /** The Protobuf messages from which the request has not chosen, with the default first. */
     List<String> possibleMessages() {
         try {
-            return encodesValues() && message == null && !isEdit ? produce.encoder(RecordPart.VALUE).messages(schemaId) : List.of();
+            return encodesValues() && message == null && !isEdit
+                    ? produce.encoder(RecordPart.VALUE).messages(schemaId)
+                    : List.of();
         } catch (InvalidValue unusable) {
             return List.of();
         }
@@ -89,7 +110,12 @@ final class RecordCompletion {
     boolean fitsMessage(FileRecord.Part value, String name) {
         return value.bytes() == null
                 || produce.encoder(RecordPart.VALUE)
-                        .tryEncode(ByteBuffer.wrap(value.bytes()), schemaId, name, value.kind() == FileRecord.Kind.ROW, null)
+                        .tryEncode(
+                                ByteBuffer.wrap(value.bytes()),
+                                schemaId,
+                                name,
+                                value.kind() == FileRecord.Kind.ROW,
+                                null)
                         .isPresent();
     }
 
@@ -101,7 +127,9 @@ final class RecordCompletion {
             return new FileRecord.Part(null, FileRecord.Kind.STORED);
         } else if (value.kind() == FileRecord.Kind.STORED || value.kind() == FileRecord.Kind.DECODED) {
             return value;
-        } else if (isEdit ? !JsonText.isJson(bytes, 0, bytes.length, limits.maxJsonDepth()) : !encodesValues() || namesSchema(bytes, RecordPart.VALUE)) {
+        } else if (isEdit
+                ? !JsonText.isJson(bytes, 0, bytes.length, limits.maxJsonDepth())
+                : !encodesValues() || namesSchema(bytes, RecordPart.VALUE)) {
             return new FileRecord.Part(bytes, isEdit ? FileRecord.Kind.TEXT : FileRecord.Kind.STORED);
         } else if (value.kind() == FileRecord.Kind.ROW) {
             return new FileRecord.Part(bytes, value.kind(), schemaId, message);
@@ -109,9 +137,13 @@ final class RecordCompletion {
         try {
             bytes = RawJson.value(bytes);
         } catch (InvalidFile notJson) {
-            throw new ProblemException(Fault.INVALID_RECORD, String.valueOf(notJson.getMessage()));
+            throw new ProblemException(Fault.INVALID_RECORD, notJson.getMessage() + adviceWithoutSchema());
         }
-        return new FileRecord.Part(RawJson.isNull(bytes) ? null : hasCells ? cells.readMembers(bytes) : bytes, value.kind(), schemaId, message);
+        return new FileRecord.Part(
+                RawJson.isNull(bytes) ? null : hasCells ? cells.readMembers(bytes) : bytes,
+                value.kind(),
+                schemaId,
+                message);
     }
 
     private boolean namesSchema(byte[] bytes, RecordPart part) {
@@ -120,21 +152,36 @@ final class RecordCompletion {
 
     /** @param value see {@link #value} */
     RecordFields fields(FileRecord record, FileRecord.Part value) {
-        FileRecord.Part usedKey = record.key().bytes() == null && key != null ? new FileRecord.Part(key, FileRecord.Kind.PLAIN) : record.key();
+        FileRecord.Part usedKey = record.key().bytes() == null && key != null
+                ? new FileRecord.Part(key, FileRecord.Kind.PLAIN)
+                : record.key();
         byte[] keyBytes = usedKey.bytes();
         if (usedKey.kind() == FileRecord.Kind.PLAIN) {
-            usedKey = new FileRecord.Part(keyBytes, keyBytes == null || namesSchema(keyBytes, RecordPart.KEY) ? FileRecord.Kind.STORED : FileRecord.Kind.TEXT);
+            usedKey = new FileRecord.Part(
+                    keyBytes,
+                    keyBytes == null || namesSchema(keyBytes, RecordPart.KEY)
+                            ? FileRecord.Kind.STORED
+                            : FileRecord.Kind.TEXT);
         }
         if (produce.hasExpired(record.timestampMs())) {
-            notes.accept("Some records are older than the retention.ms of " + produce.target().topic().name()
+            notes.accept("Some records are older than the retention.ms of "
+                    + produce.target().topic().name()
                     + ", which may delete them within minutes; raise it, or set it to -1.");
         }
         RecordFields fields = new RecordFields();
         fields.clear();
-        fields.setBytes(wrap(keyBytes), wrap(value.bytes()), partition >= 0 ? partition : partitions.of(record), record.timestampMs());
+        fields.setBytes(
+                wrap(keyBytes),
+                wrap(value.bytes()),
+                partition >= 0 ? partition : partitions.of(record),
+                record.timestampMs());
         fields.setInput(RecordPart.KEY, form(usedKey), usedKey.schemaId(), usedKey.message());
         // with an original, a part without bytes or form would be that of the original
-        fields.setInput(RecordPart.VALUE, value.bytes() == null ? PartInput.Form.JSON : form(value), value.schemaId(), value.message());
+        fields.setInput(
+                RecordPart.VALUE,
+                value.bytes() == null ? PartInput.Form.JSON : form(value),
+                value.schemaId(),
+                value.message());
         record.headers().forEach(header -> fields.addHeader(header.name(), header.value(), limits));
         headers.forEach(header -> fields.addHeader(header.name(), header.value(), limits));
         return fields;

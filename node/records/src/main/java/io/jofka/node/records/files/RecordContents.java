@@ -1,13 +1,14 @@
 package io.jofka.node.records.files;
 
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.api.batch.LogRecord;
-import java.util.Optional;
-import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
 /** Gives the key and the value of a record as a file shows them: decoded if they have a schema, unless the request is raw. */
 final class RecordContents {
     /** @param schemaId {@link RecordDecoder#NO_SCHEMA} if the bytes are the stored ones */
@@ -37,7 +38,9 @@ final class RecordContents {
         ByteBuffer stored = part == RecordPart.KEY ? record.key() : record.value();
         return stored == null
                 ? Optional.empty()
-                : decode(part, record).or(() -> Optional.of(new Content(JsonPrinter.array(stored), RecordDecoder.NO_SCHEMA, Optional.empty())));
+                : decode(part, record)
+                        .or(() -> Optional.of(
+                                new Content(JsonPrinter.array(stored), RecordDecoder.NO_SCHEMA, Optional.empty())));
     }
 
     private Optional<Content> decode(RecordPart part, LogRecord record) {

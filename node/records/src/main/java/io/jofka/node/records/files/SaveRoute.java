@@ -1,35 +1,36 @@
 package io.jofka.node.records.files;
 
-import io.jofka.node.records.read.CompleteStream;
-import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.api.fault.Fault;
 import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
-import java.util.List;
-import java.util.regex.Matcher;
-import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.CompleteStream;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.records.read.OpenTransactions;
 import io.jofka.node.records.read.PagedRead;
-import io.jofka.node.rest.Parameters;
-import io.jofka.node.broker.PartitionServices;
-import java.util.regex.Pattern;
 import io.jofka.node.records.read.Positions;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.records.read.ReadOptions;
-import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.records.read.RecordPrinter;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.records.read.Searches;
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Serves {@code GET /topics/{t}/records/file}. Thread-safe. */
 public record SaveRoute(DataContext context, MetadataImages images, PartitionServices log, Searches searches) {
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9}):(\\d{1,18})(?:-(\\d{1,18}))?");
@@ -54,21 +55,31 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
         boolean isRaw = params.flag("raw").orElse(false);
         boolean isCsv = params.has("type")
                 ? params.choice("type", "csv", "csv", "json").equals("csv")
-                : MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.CSV, MediaTypes.NDJSON)).equals(MediaTypes.CSV);
-        RecordContents contents = new RecordContents(topic, isRaw ? RecordDecoder.NONE : context.schemas().decoder(RecordWriter.mayDescribe()), format);
+                : MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.CSV, MediaTypes.NDJSON))
+                        .equals(MediaTypes.CSV);
+        RecordContents contents = new RecordContents(
+                topic, isRaw ? RecordDecoder.NONE : context.schemas().decoder(RecordWriter.mayDescribe()), format);
         if (!isCsv) {
-            Stream.of("columns", "heading", "spreadsheet").filter(params::has).findFirst().ifPresent(other -> {
-                throw ProblemException.parameter(other, "?" + other + " is only for CSV.");
-            });
+            Stream.of("columns", "heading", "spreadsheet")
+                    .filter(params::has)
+                    .findFirst()
+                    .ifPresent(other -> {
+                        throw ProblemException.parameter(other, "?" + other + " is only for CSV.");
+                    });
             return new JsonPrinter(contents);
         }
         List<String> columns = params.text("columns")
                 .map(text -> List.of(text.split(",", -1)))
                 .orElse(isRaw ? null : CsvPrinter.PROPERTIES.subList(0, CsvPrinter.PROPERTIES.indexOf("_topic")));
         if (columns != null && (columns.contains("") || columns.size() > MAX_COLUMNS)) {
-            throw ProblemException.parameter("columns", "?columns must be 1 to " + MAX_COLUMNS + " names, separated by commas.");
+            throw ProblemException.parameter(
+                    "columns", "?columns must be 1 to " + MAX_COLUMNS + " names, separated by commas.");
         }
-        return new CsvPrinter(contents, columns, params.flag("heading").orElse(true), params.flag("spreadsheet").orElse(false));
+        return new CsvPrinter(
+                contents,
+                columns,
+                params.flag("heading").orElse(true),
+                params.flag("spreadsheet").orElse(false));
     }
 
     /** @param name has only the characters of topics */
@@ -77,10 +88,14 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
         response.header(HeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"");
     }
 
-    private void sendSearch(ServerRequest request, Parameters params, TopicImage topic, RecordFormat format, CompleteStream stream) {
-        Isolation isolation = ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
-        ReadOptions options = new ReadOptions(1, Math.min(PAGE_BYTES, context.limits().maxReadBytes()), 0, isolation, "");
-        OffsetSpec from = OffsetSpec.from(params, new OffsetSpec.Earliest(), context.clock().wallMs());
+    private void sendSearch(
+            ServerRequest request, Parameters params, TopicImage topic, RecordFormat format, CompleteStream stream) {
+        Isolation isolation =
+                ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
+        ReadOptions options =
+                new ReadOptions(1, Math.min(PAGE_BYTES, context.limits().maxReadBytes()), 0, isolation, "");
+        OffsetSpec from = OffsetSpec.from(
+                params, new OffsetSpec.Earliest(), context.clock().wallMs());
         long maxRecords = params.integer("maxRecords", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         boolean skipsFailed = params.flag("skipFailed").orElse(false);
         if (!params.has("isolation")) {
@@ -91,7 +106,8 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
             positions.addTopic(topic, from, isolation);
             return positions;
         };
-        try (PagedRead reading = searches.searchExisting(new Searches.Request(request, params, topic, MediaTypes.CSV, options, format), "", start)) {
+        try (PagedRead reading = searches.searchExisting(
+                new Searches.Request(request, params, topic, MediaTypes.CSV, options, format), "", start)) {
             stream.send(() -> stream.copy(reading, options, maxRecords, skipsFailed));
         }
     }
@@ -102,10 +118,13 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
                 .filter(params::has)
                 .findFirst()
                 .ifPresent(name -> {
-                    throw ProblemException.parameter(name, "Give either 'records' or parameters of a search such as '" + name + "'.");
+                    throw ProblemException.parameter(
+                            name, "Give either 'records' or parameters of a search such as '" + name + "'.");
                 });
         String given = params.text("records").orElseThrow();
-        List<Matcher> ranges = given.isEmpty() ? List.of() : Stream.of(given.split(",", -1)).map(RANGE::matcher).toList();
+        List<Matcher> ranges = given.isEmpty()
+                ? List.of()
+                : Stream.of(given.split(",", -1)).map(RANGE::matcher).toList();
         if (!ranges.stream().allMatch(Matcher::matches)) {
             throw ProblemException.parameter("records", "'records' must be a list such as 0:17,1:5-9.");
         }
@@ -115,8 +134,14 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
             long first = Long.parseLong(range.group(2));
             if (range.group(3) == null) {
                 stream.print(partition, records.require(topic, partition, first, "?records"));
-            } else if (!records.read(topic, partition, first, Long.parseLong(range.group(3)), record -> stream.print(partition, record))) {
-                throw ProblemException.at(Fault.NOT_FOUND, "?records", "The log does not have all offsets of " + range.group() + ".");
+            } else if (!records.read(
+                    topic,
+                    partition,
+                    first,
+                    Long.parseLong(range.group(3)),
+                    record -> stream.print(partition, record))) {
+                throw ProblemException.at(
+                        Fault.NOT_FOUND, "?records", "The log does not have all offsets of " + range.group() + ".");
             }
         }));
     }

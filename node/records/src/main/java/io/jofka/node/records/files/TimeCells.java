@@ -1,20 +1,20 @@
 package io.jofka.node.records.files;
 
 import java.time.DateTimeException;
-import java.util.EnumMap;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.Month;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.time.Month;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.time.ZoneOffset;
-import java.time.YearMonth;
-import java.time.temporal.ChronoField;
 
 /** Reads dates and times as spreadsheets show them, such as 31.01.2026 and 1/31/2026 2:30 PM. */
 final class TimeCells {
@@ -31,12 +31,14 @@ final class TimeCells {
      * @param dates for each order with which the cell has a valid one
      * @param hasShortYear whether the year has two digits, so that its century is a guess
      */
-    record Parts(Map<Order, LocalDate> dates, boolean hasShortYear, Optional<LocalTime> time, Optional<ZoneOffset> offset) {}
+    record Parts(
+            Map<Order, LocalDate> dates, boolean hasShortYear, Optional<LocalTime> time, Optional<ZoneOffset> offset) {}
 
     /** As spreadsheets do, two digits are a year from 1930 to 2029. */
     private static final int FIRST_SHORT_YEAR = 1930;
 
-    private static final String TIME = "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?(?:\\h?(?<half>[AP])\\.?M\\.?)?";
+    private static final String TIME =
+            "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?(?:\\h?(?<half>[AP])\\.?M\\.?)?";
     private static final String PART = "(\\d{1,4}|[A-Z]{3,9})";
     private static final Pattern TIME_OF_DAY = Pattern.compile(TIME, Pattern.CASE_INSENSITIVE);
     private static final Pattern DATE_AND_TIME = Pattern.compile(
@@ -67,14 +69,18 @@ final class TimeCells {
         Map<Order, LocalDate> dates = new EnumMap<>(Order.class);
         date(third, second, first).ifPresent(date -> dates.put(Order.DMY, date));
         // nobody separates month and day with a point
-        date(third, first, second).filter(_ -> !parts.group(2).startsWith(".") || !isDigits(first)).ifPresent(date -> dates.put(Order.MDY, date));
+        date(third, first, second)
+                .filter(_ -> !parts.group(2).startsWith(".") || !isDigits(first))
+                .ifPresent(date -> dates.put(Order.MDY, date));
         date(first, second, third).ifPresent(date -> dates.put(Order.YMD, date));
         try {
             Optional<LocalTime> time = parts.group("hour") == null ? Optional.empty() : Optional.of(time(parts));
-            Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset")).map(text -> text.isEmpty() ? ZoneOffset.UTC : ZoneOffset.of(text));
+            Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
+                    .map(text -> text.isEmpty() ? ZoneOffset.UTC : ZoneOffset.of(text));
             return dates.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Parts(dates, third.length() < 4 && !(first.length() == 4 && isDigits(first)), time, offset));
+                    : Optional.of(new Parts(
+                            dates, third.length() < 4 && !(first.length() == 4 && isDigits(first)), time, offset));
         } catch (DateTimeException noSuchTime) {
             return Optional.empty();
         }
@@ -92,7 +98,9 @@ final class TimeCells {
         int fullYear = year.length() == 4 ? number : FIRST_SHORT_YEAR + Math.floorMod(number - FIRST_SHORT_YEAR, 100);
         int monthNumber = month(month);
         int dayNumber = Integer.parseInt(day);
-        return monthNumber >= 1 && monthNumber <= 12 && YearMonth.of(fullYear, monthNumber).isValidDay(dayNumber)
+        return monthNumber >= 1
+                        && monthNumber <= 12
+                        && YearMonth.of(fullYear, monthNumber).isValidDay(dayNumber)
                 ? Optional.of(LocalDate.of(fullYear, monthNumber, dayNumber))
                 : Optional.empty();
     }

@@ -1,18 +1,18 @@
 package io.jofka.node.records.files;
 
-import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TemporaryBytes;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.transport.TransportConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import io.jofka.node.rest.Problem;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.RequestBody;
-import io.helidon.webserver.http.ServerRequest;
-import io.jofka.node.common.TemporaryBytes;
-import io.jofka.node.rest.transport.TransportConfig;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 
 /** The body of a request, kept so that it can be read several times, and the memory that reading it takes. Not thread-safe. */
 final class Upload implements AutoCloseable {
@@ -69,7 +69,9 @@ final class Upload implements AutoCloseable {
 
     private static ProblemException noRoom() {
         return new ProblemException(
-                Problem.of(Fault.DISK_FULL, "The node cannot keep the file on its disk while it checks it. Free some space, or split the file."),
+                Problem.of(
+                        Fault.DISK_FULL,
+                        "The node cannot keep the file on its disk while it checks it. Free some space, or split the file."),
                 true);
     }
 
@@ -88,7 +90,8 @@ final class Upload implements AutoCloseable {
 
     private void grow(long recordBytes) {
         if (recordBytes > maxRecordBytes) {
-            throw new InvalidFile("The record is longer than " + maxRecordBytes + " bytes. A quote may not be closed, or the format may be another one.");
+            throw new InvalidFile("The record is longer than " + maxRecordBytes
+                    + " bytes. A quote may not be closed, or the format may be another one.");
         }
         reserve(BASE_BYTES + Math.min(CHUNK_BYTES, 80 * recordBytes) + COPIES * recordBytes);
     }

@@ -1,12 +1,14 @@
 package io.jofka.node.records.files;
 
-import java.nio.charset.Charset;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import org.jspecify.annotations.Nullable;
+
 /** A file with its options, whose records can be read several times. Methods throw {@link InvalidFile}. Not thread-safe. */
 final class UploadedFile {
     private final Upload upload;
@@ -54,7 +56,8 @@ final class UploadedFile {
 
     /** Only in other text is each line feed one byte of the file. */
     private boolean isPackedOrWide() throws IOException {
-        String start = options.firstLine() > 1 ? "" : new String(upload.open(length).readNBytes(2), ISO_8859_1);
+        String start =
+                options.firstLine() > 1 ? "" : new String(upload.open(length).readNBytes(2), ISO_8859_1);
         Charset encoding = options.encoding();
         return List.of("\37\u008b", "\u00ff\u00fe", "\u00fe\u00ff").contains(start)
                 || (encoding != null && !new String(new byte[] {'\n'}, encoding).equals("\n"));
@@ -64,7 +67,9 @@ final class UploadedFile {
         FileText raw = upload.openText(length);
         length = 0;
         lines = 0;
-        for (byte[] line = raw.readLine(); lines < last && line.length > 0 && line[line.length - 1] == '\n'; line = raw.readLine()) {
+        for (byte[] line = raw.readLine();
+                lines < last && line.length > 0 && line[line.length - 1] == '\n';
+                line = raw.readLine()) {
             length += line.length;
             lines++;
             raw.endRecord();
@@ -96,10 +101,12 @@ final class UploadedFile {
         }
         FileText text = openText();
         return switch (detectFormat(text)) {
-            case LINES, WHOLE -> new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes::add);
+            case LINES, WHOLE ->
+                new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes::add);
             case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine()), notes::add);
             case VALUES -> new JsonValues(new JsonSplitter(text, options.firstLine()), options.keyField());
-            case CSV, TSV -> new CsvRecords(new CsvTable(text, options.table(), notes::add), options, cells, notes::add);
+            case CSV, TSV ->
+                new CsvRecords(new CsvTable(text, options.table(), notes::add), options, cells, notes::add);
         };
     }
 

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class BodyChunks implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int READ_AHEAD_CHUNKS = 4;
-    private static final long MAX_BODY_BYTES =
-            TransportConfig.defaults().maxBodyBytes();
+    private static final long MAX_BODY_BYTES = TransportConfig.defaults().maxBodyBytes();
     private static final long JOIN_MS = 5_000;
 
     private final BlockingQueue<Chunk> queue = new ArrayBlockingQueue<>(READ_AHEAD_CHUNKS);

@@ -1,28 +1,29 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.node.broker.ProduceService.Acks;
-import java.util.ArrayList;
 import io.jofka.api.batch.BatchBuilder;
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.CallerAccess;
-import io.jofka.node.common.Clock;
 import io.jofka.api.batch.Compression;
-import java.util.function.Consumer;
-import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.api.fault.Fault;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.OptionalInt;
+import io.jofka.node.access.QuotaKey;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.common.Clock;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.access.QuotaKey;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
-import java.util.concurrent.TimeUnit;
-import io.jofka.node.metadata.TopicSettings;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Stores more records than fit into memory. The caller first prepares all of them, which finds every record that the topic would
  * reject, and then prepares and adds them again. Each chunk has an idempotency key of its own, so a repeated request stores only
@@ -84,7 +85,9 @@ public final class ChunkedProduce {
 
     /** Whether retention may delete a record with this timestamp at once. */
     public boolean hasExpired(long timestampMs) {
-        return timestampMs >= 0 && !settings.logAppendTime() && node.context().clock().wallMs() - timestampMs > target().retentionMs();
+        return timestampMs >= 0
+                && !settings.logAppendTime()
+                && node.context().clock().wallMs() - timestampMs > target().retentionMs();
     }
 
     /** Encodes a record, or throws the problem for which the topic would reject it. */
@@ -122,7 +125,8 @@ public final class ChunkedProduce {
         long given = upperBound(record);
         prepare(record);
         long size = Math.max(given, upperBound(record));
-        if (chunk.size() == MAX_CHUNK_RECORDS || chunkBytes + size > Math.min(MAX_CHUNK_BYTES, target().maxMessageBytes() / 2)) {
+        if (chunk.size() == MAX_CHUNK_RECORDS
+                || chunkBytes + size > Math.min(MAX_CHUNK_BYTES, target().maxMessageBytes() / 2)) {
             flush(digest);
         }
         chunk.add(record);
@@ -132,7 +136,8 @@ public final class ChunkedProduce {
     /** Stores the records that were added. With a key, it waits for a new leader until the timeout of the request. */
     public void flush(byte[] digest) {
         Clock clock = node.context().clock();
-        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(call.options().timeoutMs());
+        long deadlineNanos =
+                clock.nanos() + TimeUnit.MILLISECONDS.toNanos(call.options().timeoutMs());
         while (!chunk.isEmpty()) {
             try {
                 CallerAccess.current().awaitQuota(QuotaKey.PRODUCER_BYTE_RATE);
@@ -141,8 +146,12 @@ public final class ChunkedProduce {
                 chunk.clear();
                 chunkBytes = 0;
             } catch (ProblemException failed) {
-                mayHaveStored |= failed.problem().fault() == Fault.OUTCOME_UNKNOWN || failed.problem().fault() == Fault.REQUEST_RUNNING;
-                if (key == null || !failed.problem().fault().retriable() || clock.nanos() - deadlineNanos > 0 || node.context().streams().isClosed()) {
+                mayHaveStored |= failed.problem().fault() == Fault.OUTCOME_UNKNOWN
+                        || failed.problem().fault() == Fault.REQUEST_RUNNING;
+                if (key == null
+                        || !failed.problem().fault().retriable()
+                        || clock.nanos() - deadlineNanos > 0
+                        || node.context().streams().isClosed()) {
                     throw failed;
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -153,7 +162,8 @@ public final class ChunkedProduce {
     private void append(byte[] digest) {
         TopicTarget topic = target();
         // the size of each record is checked, and a chunk fits into a batch
-        TopicTarget unlimited = new TopicTarget(topic.topic(), topic.partitions(), Integer.MAX_VALUE, codec, topic.retentionMs(), topic.isHeld());
+        TopicTarget unlimited = new TopicTarget(
+                topic.topic(), topic.partitions(), Integer.MAX_VALUE, codec, topic.retentionMs(), topic.isHeld());
         ProduceCall encoded = call.withTarget(unlimited).withEncoding(RequestEncoding.none(node.context()));
         Consumer<BatchCollector> source = records -> {
             RecordErrors errors = new RecordErrors();
@@ -165,7 +175,9 @@ public final class ChunkedProduce {
             errors.rejectIfAny();
         };
         if (key != null) {
-            ByteBuffer identity = ByteBuffer.allocate(digest.length + Integer.BYTES).put(digest).putInt(chunk.size());
+            ByteBuffer identity = ByteBuffer.allocate(digest.length + Integer.BYTES)
+                    .put(digest)
+                    .putInt(chunk.size());
             node.idempotent().serve(encoded, key + " #" + stored, identity.flip(), source);
             return;
         }
@@ -186,7 +198,9 @@ public final class ChunkedProduce {
         String detail = "At least " + stored + " of " + total + " records are stored. " + cause.detail();
         return key == null
                 ? Problem.of(Fault.OUTCOME_UNKNOWN, detail).extra(Map.of("stored", stored))
-                : Problem.of(Fault.OUTCOME_UNKNOWN, detail + " To store the rest, repeat the request with the Idempotency-Key " + key + ".")
+                : Problem.of(
+                                Fault.OUTCOME_UNKNOWN,
+                                detail + " To store the rest, repeat the request with the Idempotency-Key " + key + ".")
                         .extra(Map.of("stored", stored, "idempotencyKey", key));
     }
 }

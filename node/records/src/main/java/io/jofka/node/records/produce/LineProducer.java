@@ -164,7 +164,8 @@ final class LineProducer {
                 return;
             }
             if (errors.isEmpty()) {
-                fields.checkTopicRules(settings, clock); open.records().add(fields, RecordLocation.DOCUMENT, errors);
+                fields.checkTopicRules(settings, clock);
+                open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
             if (errors.isEmpty()) {
                 // the defaults of a schema can make a record much larger than its line

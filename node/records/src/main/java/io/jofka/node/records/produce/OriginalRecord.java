@@ -1,31 +1,33 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.node.access.AclOperation;
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.CallerAccess;
-import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.common.DeadLetterOrigin;
-import java.util.EnumMap;
-import java.util.function.Function;
-import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.api.batch.LogRecord;
-import java.util.Map;
-import java.util.regex.Matcher;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.node.controller.MetadataImages;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import io.jofka.node.records.read.RecordLookup;
+import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordEncoder;
-import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.rest.data.schema.RecordPart;
-import io.jofka.node.records.read.RecordWriter;
-import io.jofka.node.access.ResourceType;
-import io.jofka.node.rest.TopicLookup;
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The stored record that a request sends again after an edit. The new record keeps its format, schema, message, key bytes,
  * headers and partition, unless the request changes them or the target does not accept them. Immutable.
@@ -33,7 +35,8 @@ import io.jofka.node.rest.TopicLookup;
 final class OriginalRecord {
     private static final Pattern ADDRESS = Pattern.compile("(?:([^:]+):)?(\\d{1,9}):(\\d{1,18})");
 
-    private record Decoded(ByteBuffer json, int schemaId, @Nullable String message) {}
+    private record Decoded(
+            ByteBuffer json, int schemaId, @Nullable String message) {}
 
     private final String topic;
     private final int partition;
@@ -52,7 +55,12 @@ final class OriginalRecord {
             try {
                 int id = decoder.decode(topic, part, record, false, JsonView.PLAIN, json);
                 if (id != RecordDecoder.NO_SCHEMA) {
-                    decoded.put(part, new Decoded(ByteBuffer.wrap(json.array(), 0, json.length()), id, decoder.message().orElse(null)));
+                    decoded.put(
+                            part,
+                            new Decoded(
+                                    ByteBuffer.wrap(json.array(), 0, json.length()),
+                                    id,
+                                    decoder.message().orElse(null)));
                 }
             } catch (InvalidValue undecodable) {
                 // reads show its bytes, so there is no encoding to keep
@@ -64,7 +72,8 @@ final class OriginalRecord {
     static OriginalRecord read(RecordLookup records, MetadataImages images, String address, String target) {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
-            throw ProblemException.parameter("original", "'original' must be PARTITION:OFFSET or TOPIC:PARTITION:OFFSET.");
+            throw ProblemException.parameter(
+                    "original", "'original' must be PARTITION:OFFSET or TOPIC:PARTITION:OFFSET.");
         }
         String topic = Objects.requireNonNullElse(parts.group(1), target);
         int partition = Integer.parseInt(parts.group(2));
@@ -73,41 +82,60 @@ final class OriginalRecord {
                 records.context(),
                 topic,
                 partition,
-                records.require(TopicLookup.find(images, topic), partition, Long.parseLong(parts.group(3)), "?original"));
+                records.require(
+                        TopicLookup.find(images, topic), partition, Long.parseLong(parts.group(3)), "?original"));
     }
 
-    /** Completes a record before it is encoded. */
-    void applyTo(RecordFields edited, TopicTarget target, Function<RecordPart, RecordEncoder> encoders) {
+    /**
+     * Completes a record before it is encoded.
+     *
+     * @param pinned the parts for which the request names a version
+     */
+    void applyTo(
+            RecordFields edited,
+            TopicTarget target,
+            Function<RecordPart, RecordEncoder> encoders,
+            Set<RecordPart> pinned) {
         if (!edited.namesHeaders()) {
             edited.setHeaders(record.headers());
         }
-        boolean keepsKey = keep(RecordPart.KEY, edited, encoders.apply(RecordPart.KEY));
-        var _ = keep(RecordPart.VALUE, edited, encoders.apply(RecordPart.VALUE));
+        boolean keepsKey =
+                keep(RecordPart.KEY, edited, encoders.apply(RecordPart.KEY), pinned.contains(RecordPart.KEY));
+        var _ = keep(RecordPart.VALUE, edited, encoders.apply(RecordPart.VALUE), pinned.contains(RecordPart.VALUE));
         String name = target.topic().name();
         if (keepsKey && edited.partition < 0) {
-            edited.partition = name.equals(topic) ? partition : DeadLetterOrigin.partitionIn(name, target.partitions(), record.headers());
+            edited.partition = name.equals(topic)
+                    ? partition
+                    : DeadLetterOrigin.partitionIn(name, target.partitions(), record.headers());
         }
     }
 
     /** Returns whether the part is as it was. */
-    private boolean keep(RecordPart part, RecordFields edited, RecordEncoder encoder) {
+    private boolean keep(RecordPart part, RecordFields edited, RecordEncoder encoder, boolean isPinned) {
         ByteBuffer stored = part == RecordPart.KEY ? record.key() : record.value();
         Decoded before = decoded.get(part);
         PartInput input = edited.input(part);
         if (edited.data(part) == null && input.form == PartInput.Form.BYTES && stored != null) {
-            edited.setData(part, before == null ? stored.duplicate() : before.json().duplicate());
+            edited.setData(
+                    part, before == null ? stored.duplicate() : before.json().duplicate());
             input.form = before == null ? PartInput.Form.STRING : PartInput.Form.JSON;
         }
         ByteBuffer given = edited.data(part);
         if (given == null || input.form == PartInput.Form.BYTES) {
             return Objects.equals(given, stored);
+        } else if (before != null && (isPinned || input.namesSchema())) {
+            input.message = input.message == null && input.schemaId == RecordEncoder.DEFAULT_SCHEMA
+                    ? before.message()
+                    : input.message;
+            removeIdHeader(edited, part);
+            return false;
         } else if (before != null) {
-            return !input.namesSchema() && keepSchema(edited, input, before, encoder, given, Objects.requireNonNull(stored));
+            return keepSchema(edited, input, before, encoder, given, Objects.requireNonNull(stored));
         }
         PartInput original = new PartInput(part);
         original.setByContent(Objects.requireNonNullElse(stored, given), record.headers(), maxJsonDepth);
         boolean wasText = stored != null && original.form != PartInput.Form.BYTES;
-        if (wasText && !encoder.isRequired() && !input.namesSchema()) {
+        if (wasText && !encoder.isRequired() && !input.namesSchema() && !isPinned) {
             input.form = PartInput.Form.BYTES;
         } else if (input.form == PartInput.Form.STRING) {
             input.setByContent(given, edited.headers(), maxJsonDepth);
@@ -116,12 +144,19 @@ final class OriginalRecord {
     }
 
     private boolean keepSchema(
-            RecordFields edited, PartInput input, Decoded before, RecordEncoder encoder, ByteBuffer given, ByteBuffer stored) {
+            RecordFields edited,
+            PartInput input,
+            Decoded before,
+            RecordEncoder encoder,
+            ByteBuffer given,
+            ByteBuffer stored) {
         RecordPart part = input.part;
         ByteBuffer json = input.json(given);
         ByteBuffer idHeader = part.idIn(edited.headers());
-        Optional<RecordEncoder.Encoded> unedited = encoder.tryEncode(before.json(), before.schemaId(), before.message(), false, idHeader);
-        Optional<RecordEncoder.Encoded> now = encoder.tryEncode(json, before.schemaId(), before.message(), input.hasCells(), idHeader);
+        Optional<RecordEncoder.Encoded> unedited =
+                encoder.tryEncode(before.json(), before.schemaId(), before.message(), false, idHeader);
+        Optional<RecordEncoder.Encoded> now =
+                encoder.tryEncode(json, before.schemaId(), before.message(), input.hasCells(), idHeader);
         boolean isSame = now.isPresent() ? now.equals(unedited) : json.equals(before.json());
         if (isSame && now.isPresent() && Objects.equals(idHeader, part.idIn(record.headers()))) {
             edited.setData(part, stored.duplicate());
@@ -132,12 +167,21 @@ final class OriginalRecord {
         boolean needsOtherVersion = now.isEmpty()
                 && encoder.isTyped()
                 && (unedited.isEmpty()
-                        || encoder.tryEncode(json, RecordEncoder.DEFAULT_SCHEMA, before.message(), input.hasCells(), null).isPresent());
+                        || encoder.tryEncode(
+                                        json, RecordEncoder.DEFAULT_SCHEMA, before.message(), input.hasCells(), null)
+                                .isPresent());
         if (needsOtherVersion) {
-            edited.setHeaders(edited.headers().stream().filter(header -> !header.name().equals(part.idHeader())).toList());
+            removeIdHeader(edited, part);
         } else {
             input.schemaId = before.schemaId();
         }
         return isSame;
+    }
+
+    /** It would select the schema of the original. */
+    private static void removeIdHeader(RecordFields edited, RecordPart part) {
+        edited.setHeaders(edited.headers().stream()
+                .filter(header -> !header.name().equals(part.idHeader()))
+                .toList());
     }
 }

@@ -1,26 +1,26 @@
 package io.jofka.node.records.produce;
 
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.api.json.JsonText;
-import java.util.List;
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.json.Utf8;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonText;
+import io.jofka.api.json.Utf8;
+import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How the key or the value of the current record was given. Reused for the next record. */
 public final class PartInput {
- public enum Form {
+    public enum Form {
         BYTES,
         /** Valid JSON. */
         JSON,
         /** A JSON object whose strings are the cells of a table. */
- ROW,
- /** The text of a JSON string. */
+        ROW,
+        /** The text of a JSON string. */
         STRING,
         /** From a parameter or attribute: a string or, if the schema allows none, JSON. */
         TEXT
@@ -57,7 +57,9 @@ public final class PartInput {
     void setByContent(ByteBuffer content, List<RecordHeader> headers, int maxJsonDepth) {
         byte[] bytes = new byte[content.remaining()];
         content.get(content.position(), bytes);
-        if ((bytes.length > 0 && bytes[0] == 0) || part.idIn(headers) != null || !Utf8.isValid(bytes, 0, bytes.length)) {
+        if ((bytes.length > 0 && bytes[0] == 0)
+                || part.idIn(headers) != null
+                || !Utf8.isValid(bytes, 0, bytes.length)) {
             form = Form.BYTES;
         } else {
             form = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth) ? Form.JSON : Form.TEXT;

@@ -1,9 +1,8 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.api.batch.Compression;
-import io.jofka.node.records.read.RecordLookup;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -13,6 +12,7 @@ import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.records.idempotency.IdempotencyService;
+import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -52,8 +52,8 @@ public final class ProduceRoutes {
     private final StreamProduce lines;
     private final BatchProduce batches;
     private final ProducerCreation producers;
- private final MetadataImages images;
- private final RecordLookup lookup;
+    private final MetadataImages images;
+    private final RecordLookup lookup;
 
     public ProduceRoutes(
             DataContext context,
@@ -65,8 +65,8 @@ public final class ProduceRoutes {
             StickyPartitions sticky) {
         this.context = context;
         this.topics = topics;
- this.images = images;
- this.lookup = new RecordLookup(context, partitions.fetch());
+        this.images = images;
+        this.lookup = new RecordLookup(context, partitions.fetch());
         this.limits = context.limits();
         this.traces = context.traces();
         this.requests = context.admission().requests();
@@ -97,7 +97,8 @@ public final class ProduceRoutes {
         ProduceCall call =
                 withTraceIfEnabled(ProduceCall.of(context, request, response, target, partition, params, true));
         readOriginal(call, params);
- if (params.flag("dryRun").orElse(false)) { if (!type.equals(MediaTypes.JSON)) {
+        if (params.flag("dryRun").orElse(false)) {
+            if (!type.equals(MediaTypes.JSON)) {
                 throw ProblemException.at(
                         Fault.INVALID_PARAMETER, "?dryRun", "A dry run requires a body of type application/json.");
             }
@@ -117,7 +118,8 @@ public final class ProduceRoutes {
     private void readOriginal(ProduceCall call, Parameters params) {
         params.text("original")
                 .ifPresent(address -> call.encoding()
-                        .setOriginal(OriginalRecord.read(lookup, images, address, call.target().topic().name())));
+                        .setOriginal(OriginalRecord.read(
+                                lookup, images, address, call.target().topic().name())));
     }
 
     /** Begins a request that stores a file. It leaves the response to the caller. */
@@ -131,7 +133,9 @@ public final class ProduceRoutes {
                 new ChunkedProduce.Services(context, idempotentCopies, appends, sticky),
                 call,
                 topics.settings(target),
-                codec.equals("none") ? target.codec() : Compression.byConfigName(codec).orElseThrow());
+                codec.equals("none")
+                        ? target.codec()
+                        : Compression.byConfigName(codec).orElseThrow());
     }
 
     private void dryRun(ProduceCall call) {

@@ -1,10 +1,10 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.node.common.Clock;
-import io.jofka.api.fault.Fault;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.metadata.TopicSettings;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Clock;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
@@ -74,7 +74,8 @@ public final class RecordFields {
         return part == RecordPart.KEY ? keyInput : valueInput;
     }
 
-    @Nullable ByteBuffer data(RecordPart part) {
+    @Nullable
+    ByteBuffer data(RecordPart part) {
         return part == RecordPart.KEY ? key : value;
     }
 
@@ -124,7 +125,7 @@ public final class RecordFields {
         }
     }
 
-        /** Throws the problem for which the leader would reject the whole batch of this record. */
+    /** Throws the problem for which the leader would reject the whole batch of this record. */
     void checkTopicRules(TopicSettings settings, Clock clock) {
         if (settings.compact() && key == null) {
             throw new ProblemException(Fault.INVALID_RECORD, "Records in a compacted topic must have a key.");
@@ -141,7 +142,7 @@ public final class RecordFields {
         }
     }
 
-int headerBytes() {
+    int headerBytes() {
         return headerBytes;
     }
 

@@ -1,6 +1,5 @@
 package io.jofka.node.records.produce;
 
-import java.util.List;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -10,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -313,7 +313,12 @@ public final class RecordReader {
             }
             return;
         }
-        json.expect('['); if (json.take(']')) { into.setHeaders(List.of()); return; } int index = 0;
+        json.expect('[');
+        if (json.take(']')) {
+            into.setHeaders(List.of());
+            return;
+        }
+        int index = 0;
         do {
             header(json, body, into, location.header(index), errors);
             index++;

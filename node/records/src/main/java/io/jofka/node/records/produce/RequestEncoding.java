@@ -37,13 +37,14 @@ public final class RequestEncoding implements AutoCloseable {
     private final boolean coerce;
     private final Map<RecordPart, VersionPin> pins;
     private final boolean usesSubjects;
- private @Nullable OriginalRecord original;
- private SchemaChoices choices;
+    private @Nullable OriginalRecord original;
+    private SchemaChoices choices;
     private long addedBytes;
     private boolean hasRejected;
 
     public RequestEncoding(DataContext context) {
-        this(context, context.schemas(), false, Map.of(), false); }
+        this(context, context.schemas(), false, Map.of(), false);
+    }
 
     /** For records that are encoded already. */
     static RequestEncoding none(DataContext context) {
@@ -52,15 +53,18 @@ public final class RequestEncoding implements AutoCloseable {
 
     /** With the parameters of a produce request. Throws a problem if they name a version for a part without a schema. */
     static RequestEncoding of(DataContext context, Parameters params, TopicTarget target, boolean encodesByDefault) {
-boolean coerce = params.flag("coerce").orElse(false);
-boolean usesSubjects = params.flag("encode").orElse(encodesByDefault || params.has("original"));
-if (!params.has("keyVersion") && !params.has("valueVersion")) { return new RequestEncoding(context, context.schemas(), coerce, Map.of(), usesSubjects); }
+        boolean coerce = params.flag("coerce").orElse(false);
+        boolean usesSubjects = params.flag("encode").orElse(encodesByDefault || params.has("original"));
+        if (!params.has("keyVersion") && !params.has("valueVersion")) {
+            return new RequestEncoding(context, context.schemas(), coerce, Map.of(), usesSubjects);
+        }
         Map<RecordPart, VersionPin> pins = new EnumMap<>(RecordPart.class);
         for (RecordPart part : RecordPart.values()) {
             String name = part.text() + "Version";
             String config = "schema." + part.text();
             params.text(name).ifPresent(text -> pins.put(part, VersionPin.ofParameter(name, text)));
-            if (!usesSubjects && !pins.getOrDefault(part, VersionPin.AUTO).isAuto()
+            if (!usesSubjects
+                    && !pins.getOrDefault(part, VersionPin.AUTO).isAuto()
                     && target.topic()
                             .configs()
                             .getOrDefault(config, "off")
@@ -70,9 +74,15 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
                         name, "'" + name + "' needs a typed topic, but " + config + " is off.");
             }
         }
-        return new RequestEncoding(context, context.schemas(), coerce, pins, usesSubjects); }
+        return new RequestEncoding(context, context.schemas(), coerce, pins, usesSubjects);
+    }
 
-    private RequestEncoding(DataContext context, TopicSchemas schemas, boolean coerce, Map<RecordPart, VersionPin> pins, boolean usesSubjects) {
+    private RequestEncoding(
+            DataContext context,
+            TopicSchemas schemas,
+            boolean coerce,
+            Map<RecordPart, VersionPin> pins,
+            boolean usesSubjects) {
         this.pins = pins;
         this.usesSubjects = usesSubjects;
         this.choices = new SchemaChoices(pins, usesSubjects);
@@ -86,10 +96,14 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
         original = record;
     }
 
-    public ForTopic of(TopicTarget target) { return new ForTopic(target, true); }
+    public ForTopic of(TopicTarget target) {
+        return new ForTopic(target, true);
+    }
 
     /** For one batch of a stream, which limits its memory itself and follows changes of the schemas. */
-    ForTopic ofNextBatch(TopicTarget target) { choices = new SchemaChoices(pins, usesSubjects); return new ForTopic(target, false);
+    ForTopic ofNextBatch(TopicTarget target) {
+        choices = new SchemaChoices(pins, usesSubjects);
+        return new ForTopic(target, false);
     }
 
     /** See {@link SchemaChoices#text}. */
@@ -166,9 +180,12 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
         private final boolean mayBeTyped;
         private final Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
 
-        private ForTopic(TopicTarget target, boolean isCharged) { this.target = target;
+        private ForTopic(TopicTarget target, boolean isCharged) {
+            this.target = target;
             this.isCharged = isCharged;
-            this.mayBeTyped = choices.isRetry() || usesSubjects || schemas.isTyped(target.topic().name());
+            this.mayBeTyped = choices.isRetry()
+                    || usesSubjects
+                    || schemas.isTyped(target.topic().name());
         }
 
         /** See {@link RecordEncoder#hasChangedSince}. */
@@ -180,7 +197,8 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
             RecordEncoder known = encoders.get(part);
             if (known == null) {
                 CallerAccess caller = CallerAccess.current();
-                known = schemas.encoder(target.topic().name(),
+                known = schemas.encoder(
+                        target.topic().name(),
                         part,
                         name -> caller.isVisible(AclOperation.DESCRIBE, ResourceType.TOPIC, name),
                         choices);
@@ -197,9 +215,9 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
         @Override
         public boolean apply(RecordFields record, RecordLocation location, RecordErrors errors) {
             if (original != null) {
- original.applyTo(record, target, this::encoder);
-}
- if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
+                original.applyTo(record, target, this::encoder, pins.keySet());
+            }
+            if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
                 return true;
             }
             int before = errors.count();
@@ -239,8 +257,9 @@ if (!params.has("keyVersion") && !params.has("valueVersion")) { return new Reque
                 return given;
             }
             ByteBuffer json = input.json(given);
-RecordEncoder.Encoded encoded = encoder.encode(json, input.schemaId, input.message, coerce || input.hasCells(), idHeader);
- if (encoded.idHeader() != null) {
+            RecordEncoder.Encoded encoded =
+                    encoder.encode(json, input.schemaId, input.message, coerce || input.hasCells(), idHeader);
+            if (encoded.idHeader() != null) {
                 record.replaceHeader(input.part.idHeader(), encoded.idHeader());
             }
             if (isCharged && encoded.data().remaining() > json.remaining()) {

@@ -1,22 +1,23 @@
 package io.jofka.node.records.read;
 
-import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.api.fault.Fault;
-import java.io.FilterOutputStream;
-import io.jofka.node.rest.stream.GuardedStream;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
-import java.io.IOException;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.api.batch.LogRecord;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.io.OutputStream;
-import io.jofka.node.rest.Problem;
-import io.jofka.node.rest.ProblemException;
 import io.helidon.webserver.ServerConnectionException;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.stream.GuardedStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Streams records in a format that cannot report errors, so a read that would leave out a record fails: with a problem until
  * the first bytes are sent, and later by breaking the connection. Serves one request.
@@ -65,8 +66,8 @@ public final class CompleteStream implements RecordSink {
     /** @param skipsFailed whether to leave out the records on which a filter fails */
     public void copy(PagedRead reading, ReadOptions options, long maxRecords, boolean skipsFailed) {
         for (long left = maxRecords; left > 0; ) {
-            MultiPartitionReader.Result page =
-                    reading.next(options.withRecords((int) Math.min(left, context.limits().maxReadRecords())), this);
+            MultiPartitionReader.Result page = reading.next(
+                    options.withRecords((int) Math.min(left, context.limits().maxReadRecords())), this);
             requireAllRecords(page, reading.progress().filter(progress -> progress.failed() > 0 && !skipsFailed));
             left -= page.records();
             boolean isIdle = page.scanned() == 0;
@@ -76,7 +77,8 @@ public final class CompleteStream implements RecordSink {
             if (left > 0 && (isIdle || reading.isFinished())) {
                 throw new ProblemException(
                         page.unavailable().isEmpty()
-                                ? Problem.of(Fault.SEARCH_INCOMPLETE, "The read has stopped before the end of the topic.")
+                                ? Problem.of(
+                                        Fault.SEARCH_INCOMPLETE, "The read has stopped before the end of the topic.")
                                 : page.unavailable().getFirst().problem());
             }
             if (options.waitMs() > 0) {
@@ -121,7 +123,8 @@ public final class CompleteStream implements RecordSink {
     public void unreadable(Position position, long offset, long lastOffset, String why) {
         failure = Problem.of(
                 Fault.INVALID_RECORD,
-                "The record at offset " + offset + " of partition " + position.partition().partition() + " is unreadable: " + why);
+                "The record at offset " + offset + " of partition "
+                        + position.partition().partition() + " is unreadable: " + why);
     }
 
     /** Nothing waits for the end of a page. */

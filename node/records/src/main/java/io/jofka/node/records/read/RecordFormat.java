@@ -13,11 +13,11 @@ import io.jofka.node.rest.data.schema.VersionPin;
  * @param oneLine whether JSON values are written without line breaks, for NDJSON and event streams
  * @param withOrigin whether a dead letter says where it came from
  */
-public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine, boolean withOrigin) {
+public record RecordFormat(
+        Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine, boolean withOrigin) {
     public RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
         this(key, value, view, maxValueBytes, oneLine, false);
     }
-
 
     /** Representations of bytes. */
     public enum Style {
@@ -40,7 +40,9 @@ public record RecordFormat(Style key, Style value, JsonView view, int maxValueBy
                         .as(params.text("readerVersion")
                                 .map(text -> VersionPin.ofParameter("readerVersion", text))
                                 .orElse(VersionPin.AUTO)),
-                params.integer("maxValueBytes", 0, Integer.MAX_VALUE, -1), oneLine, params.flag("origin").orElse(false));
+                params.integer("maxValueBytes", 0, Integer.MAX_VALUE, -1),
+                oneLine,
+                params.flag("origin").orElse(false));
     }
 
     private static Style style(Parameters params, String name, String absent) {

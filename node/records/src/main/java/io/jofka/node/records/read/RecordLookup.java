@@ -1,16 +1,17 @@
 package io.jofka.node.records.read;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.Isolation;
-import java.util.List;
-import io.jofka.api.batch.LogRecord;
-import io.jofka.node.rest.ProblemException;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** Reads committed records by their offsets. Thread-safe. */
 public record RecordLookup(DataContext context, FetchService log) {
     private static final int RECORD_BYTES = 16 << 10;
@@ -49,12 +50,14 @@ public record RecordLookup(DataContext context, FetchService log) {
             long from = position.next();
             ReadOptions options = new ReadOptions(
                     (int) Math.min(last - from, context.limits().maxReadRecords() - 1) + 1,
-                    from == last ? RECORD_BYTES : Math.min(RANGE_BYTES, context.limits().maxReadBytes()),
+                    from == last
+                            ? RECORD_BYTES
+                            : Math.min(RANGE_BYTES, context.limits().maxReadBytes()),
                     WAIT_MS,
                     Isolation.READ_COMMITTED,
                     "");
-            MultiPartitionReader.Result page =
-                    MultiPartitionReader.of(context, log).read(List.of(position), options, new Sink(first, last, records));
+            MultiPartitionReader.Result page = MultiPartitionReader.of(context, log)
+                    .read(List.of(position), options, new Sink(first, last, records));
             for (MultiPartitionReader.Unavailable unavailable : page.unavailable()) {
                 if (unavailable.problem().fault() != Fault.OFFSET_OUT_OF_RANGE) {
                     throw new ProblemException(unavailable.problem());
@@ -80,8 +83,8 @@ public record RecordLookup(DataContext context, FetchService log) {
             if (offset <= last) {
                 throw new ProblemException(
                         Fault.INVALID_RECORD,
-                        "The record at offset " + Math.max(first, offset) + " of partition " + position.partition().partition()
-                                + " is unreadable: " + why);
+                        "The record at offset " + Math.max(first, offset) + " of partition "
+                                + position.partition().partition() + " is unreadable: " + why);
             }
         }
 

@@ -1,11 +1,11 @@
 package io.jofka.node.records.read;
 
-import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
@@ -168,7 +168,10 @@ public final class RecordWriter {
             if (format.withOrigin()) {
                 DeadLetterOrigin.of(record.headers()).ifPresent(this::origin);
             }
-            headers(record.headers()); } return out; }
+            headers(record.headers());
+        }
+        return out;
+    }
 
     private void origin(DeadLetterOrigin origin) {
         out.ascii(",\"origin\":{\"topic\":").string(origin.topic());

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 public interface Searches {
     Set<String> PARAMETERS = Set.of(
             "keyEquals",
-            "headerEquals", "deadLetterOf",
+            "headerEquals",
+            "deadLetterOf",
             "valueContains",
             "contains",
             "jsonPointer",

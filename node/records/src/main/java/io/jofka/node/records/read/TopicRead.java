@@ -51,9 +51,10 @@ record TopicRead(
                 case MediaTypes.SSE -> tails.send(request, response, reading, options, format);
                 case MediaTypes.NDJSON -> streams.send(request, response, reading, options, format, maxRecords);
                 case MediaTypes.TEXT -> {
-CompleteStream lines = new CompleteStream(context, response, new ValueLines(context, topic.name(), format));
-lines.send(() -> lines.copy(reading, options, maxRecords < 0 ? Long.MAX_VALUE : maxRecords, false));
-}
+                    CompleteStream lines =
+                            new CompleteStream(context, response, new ValueLines(context, topic.name(), format));
+                    lines.send(() -> lines.copy(reading, options, maxRecords < 0 ? Long.MAX_VALUE : maxRecords, false));
+                }
                 default -> pages.send(request, response, reading, options, format, false);
             }
         } finally {

@@ -1,27 +1,29 @@
 package io.jofka.node.records.read;
 
-import java.util.Arrays;
-import java.util.Base64;
-import java.nio.ByteBuffer;
-import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.api.fault.Fault;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
-import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.api.json.JsonText;
-import java.util.List;
+import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
-import io.helidon.webserver.http.ServerResponse;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
 /** Prints each value as a line of plain text. */
 final class ValueLines implements RecordPrinter {
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
-    private static final List<String> UNSUPPORTED_PARAMETERS = List.of("keyFormat", "maxValueBytes", "progress", "origin");
+    private static final List<String> UNSUPPORTED_PARAMETERS =
+            List.of("keyFormat", "maxValueBytes", "progress", "origin");
 
     private final String topic;
     private final RecordFormat format;
@@ -60,7 +62,8 @@ final class ValueLines implements RecordPrinter {
         boolean anyId = format.value() == RecordFormat.Style.SCHEMA;
         try {
             return (anyId || format.value() == RecordFormat.Style.AUTO)
-                    && decoder.decode(topic, RecordPart.VALUE, record, anyId, format.view(), out) != RecordDecoder.NO_SCHEMA;
+                    && decoder.decode(topic, RecordPart.VALUE, record, anyId, format.view(), out)
+                            != RecordDecoder.NO_SCHEMA;
         } catch (InvalidValue invalid) {
             throw new ProblemException(
                     Fault.INVALID_RECORD,
@@ -76,7 +79,8 @@ final class ValueLines implements RecordPrinter {
         if (format.value() == RecordFormat.Style.BASE64) {
             byte[] encoded = Base64.getEncoder().encode(Arrays.copyOfRange(bytes, from, to));
             out.raw(encoded, 0, encoded.length);
-        } else if (format.value() != RecordFormat.Style.TEXT && JsonText.isObjectOrArray(bytes, from, to, maxJsonDepth)) {
+        } else if (format.value() != RecordFormat.Style.TEXT
+                && JsonText.isObjectOrArray(bytes, from, to, maxJsonDepth)) {
             out.oneLine(bytes, from, to);
         } else {
             out.raw(bytes, from, to);

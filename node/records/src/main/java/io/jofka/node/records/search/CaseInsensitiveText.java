@@ -38,7 +38,9 @@ final class CaseInsensitiveText {
         byte[] bytes = new byte[data.remaining()];
         data.get(data.position(), bytes);
         String stored = new String(bytes, StandardCharsets.UTF_8);
-        return isIn(stored) || TextValues.matchesExpanded(ByteBuffer.wrap(bytes), resolved -> !resolved.equals(stored) && isIn(resolved))
+        return isIn(stored)
+                || TextValues.matchesExpanded(
+                        ByteBuffer.wrap(bytes), resolved -> !resolved.equals(stored) && isIn(resolved))
                 || (bytes.length < text.length()
                         && Base64.getEncoder().encodeToString(bytes).equals(text));
     }

@@ -1,10 +1,10 @@
 package io.jofka.node.records.search;
 
-import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.Swar;
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.node.records.expression.ExpectedValue;
 import io.jofka.node.records.expression.ExpressionFailure;
 import io.jofka.node.records.expression.WhereExpression;
@@ -59,7 +59,8 @@ final class Filters implements RecordFilter {
         params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
 
         params.text("deadLetterOf").ifPresent(origin -> all.add(deadLetterOf(origin)));
- params.text("jsonPointer").ifPresent(pointer -> all.add(jsonEquals(
+        params.text("jsonPointer")
+                .ifPresent(pointer -> all.add(jsonEquals(
                         path(context, pointer),
                         new ExpectedValue(params.text("equals").orElseThrow()))));
         params.text("contains", MAX_TEXT).ifPresent(text -> all.add(contains(new CaseInsensitiveText(text))));
@@ -140,9 +141,12 @@ final class Filters implements RecordFilter {
         boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
         return (partition, record) -> {
             try {
-                ByteBuffer decoded = decodeText(RecordPart.VALUE, record, JsonView.PLAIN); if (decoded == null) { return stored.accepts(partition, record)
+                ByteBuffer decoded = decodeText(RecordPart.VALUE, record, JsonView.PLAIN);
+                if (decoded == null) {
+                    return stored.accepts(partition, record)
                             || (stored.hasEscapes(record)
-                                    && TextValues.matchesExpanded(storedValue(record), found -> found.contains(wanted)));
+                                    && TextValues.matchesExpanded(
+                                            storedValue(record), found -> found.contains(wanted)));
                 }
                 return Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0
                         || ((hasDigit || Swar.hasBackslash(decoded.array(), decoded.position(), decoded.limit()))
@@ -246,8 +250,9 @@ final class Filters implements RecordFilter {
     private @Nullable ByteBuffer decodeText(RecordPart part, BatchReader.Records record, JsonView view) {
         ByteBuffer decoded = decode(part, record, view);
         if (decoded == null && mayHaveSchema(part, record) && decoder.hasSkippedId()) {
-            throw new Failure("The " + part.text()
-                    + " seems to begin with a schema id, but was not decoded. The schema may be unknown or hidden; format=schema shows why.");
+            throw new Failure(
+                    "The " + part.text()
+                            + " seems to begin with a schema id, but was not decoded. The schema may be unknown or hidden; format=schema shows why.");
         }
         return decoded;
     }

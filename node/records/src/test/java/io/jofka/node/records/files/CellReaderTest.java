@@ -1,15 +1,17 @@
 package io.jofka.node.records.files;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.jofka.node.rest.data.schema.Columns;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.time.ZoneId;
-import static org.hamcrest.MatcherAssert.assertThat;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.is;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class CellReaderTest {
     /** Reads the first of these cells, which are separated by bars, in a file with semicolons. */
     private static String read(Columns.Type type, String cells, String option) {
@@ -18,7 +20,10 @@ class CellReaderTest {
                 option.matches("POINT|COMMA") ? NumberCells.Separator.valueOf(option) : null,
                 option.matches("[DMY]{3}") ? TimeCells.Order.valueOf(option) : null,
                 option.contains("/") ? ZoneId.of(option) : null);
-        return new CellReader(new Columns(Map.of("c", type), false), notation, all -> column.forEach(cell -> all.read("c", cell, false)))
+        return new CellReader(
+                        new Columns(Map.of("c", type), false),
+                        notation,
+                        all -> column.forEach(cell -> all.read("c", cell, false)))
                 .read("c", column.getFirst(), false);
     }
 
@@ -81,6 +86,8 @@ class CellReaderTest {
         TIMESTAMP; 29.03.2026 2:30; Europe/Berlin; does not exist
         """)
     void aCellWithSeveralReadingsIsRejected(Columns.Type type, String cells, String option, String expected) {
-        assertThat(assertThrows(InvalidFile.class, () -> read(type, cells, option)).getMessage(), containsString(expected));
+        assertThat(
+                assertThrows(InvalidFile.class, () -> read(type, cells, option)).getMessage(),
+                containsString(expected));
     }
 }

@@ -1,19 +1,21 @@
 package io.jofka.node.records.files;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import io.jofka.node.records.DataServer;
-import java.net.http.HttpResponse;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.records.DataServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** A new topic with one partition, into which a test loads files. */
 final class FileTopic {
     private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -47,7 +49,8 @@ final class FileTopic {
         return server.post(
                 "/topics/" + name + "/records/file?" + query,
                 content,
-                Stream.concat(Stream.of("Content-Type", "application/octet-stream"), Stream.of(headers)).toArray(String[]::new));
+                Stream.concat(Stream.of("Content-Type", "application/octet-stream"), Stream.of(headers))
+                        .toArray(String[]::new));
     }
 
     JsonNode load(byte[] content, String query) {
@@ -78,9 +81,11 @@ final class FileTopic {
                 .map(record -> (record.has("key") ? record.get("key").asText() + "=" : "")
                         + record.path("headers")
                                 .valueStream()
-                                .map(header -> "[" + header.get("name").asText() + "=" + header.path("value").asText() + "]")
+                                .map(header -> "[" + header.get("name").asText() + "="
+                                        + header.path("value").asText() + "]")
                                 .collect(Collectors.joining())
-                        + record.path(record.has("value") ? "value" : "valueBase64").asText())
+                        + record.path(record.has("value") ? "value" : "valueBase64")
+                                .asText())
                 .toList();
     }
 }

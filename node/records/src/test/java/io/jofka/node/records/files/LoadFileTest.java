@@ -1,41 +1,41 @@
 package io.jofka.node.records.files;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.jofka.node.records.DataServer;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import java.io.OutputStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.hamcrest.Matchers.allOf;
+import static io.jofka.node.records.files.FileTopic.utf8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.startsWith;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static io.jofka.node.records.files.FileTopic.utf8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.node.records.DataServer;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files for topics without schemas. */
 class LoadFileTest {
@@ -68,7 +68,13 @@ class LoadFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'a\nb\n', a|b", "'a\r\n\r\nb\r\n', a||b", "'\uFEFFa\nb', a|b", "'a\rb\n', 'a\rb'", "'{\"a\":1}\n[2]', '{\"a\":1}|[2]'"})
+    @CsvSource({
+        "'a\nb\n', a|b",
+        "'a\r\n\r\nb\r\n', a||b",
+        "'\uFEFFa\nb', a|b",
+        "'a\rb\n', 'a\rb'",
+        "'{\"a\":1}\n[2]', '{\"a\":1}|[2]'"
+    })
     void linesHaveNeitherEndsNorTheMarkOfTheirFile(String text, String expected) {
         assertThat(read(utf8(text), ""), is(List.of(expected.split("\\|", -1))));
     }
@@ -81,7 +87,9 @@ class LoadFileTest {
 
     @Test
     void keysMustBeUtf8WhileValuesKeepTheirBytesWithOneNote() {
-        assertThat(rejection("a:1\nMüller:1".getBytes(ISO_8859_1), "keySeparator=:"), containsString("Line 2: Byte 2 (0xfc) is not UTF-8"));
+        assertThat(
+                rejection("a:1\nMüller:1".getBytes(ISO_8859_1), "keySeparator=:"),
+                containsString("Line 2: Byte 2 (0xfc) is not UTF-8"));
         assertThat(read("ü\nü".getBytes(ISO_8859_1), ""), contains("/A==", "/A=="));
         assertThat(notes, contains(containsString("Line 1 is not UTF-8; values are stored unchanged")));
     }
@@ -129,7 +137,8 @@ class LoadFileTest {
     @Test
     void columnsAreRenamedDroppedAndEmptied() {
         assertThat(
-                read(utf8("a,b,c,d\n1,,NULL,4"), "rename=a%3Dx&drop=d&null=&null=NULL"), contains("{\"x\":\"1\",\"b\":null,\"c\":null}"));
+                read(utf8("a,b,c,d\n1,,NULL,4"), "rename=a%3Dx&drop=d&null=&null=NULL"),
+                contains("{\"x\":\"1\",\"b\":null,\"c\":null}"));
         assertThat(rejection(utf8("a,b\n1,2"), "rename=a%3Db"), containsString("Two columns would be named 'b'"));
     }
 
@@ -148,7 +157,8 @@ class LoadFileTest {
     @Test
     void aGzipFileIsReadWholeOrRejectedWhereverItIsCutOrDamaged() throws IOException {
         byte[] member = gzip(utf8("a\n"));
-        byte[] both = ByteBuffer.allocate(2 * member.length).put(member).put(member).array();
+        byte[] both =
+                ByteBuffer.allocate(2 * member.length).put(member).put(member).array();
 
         assertThat(read(both, ""), contains("a", "a"));
         for (int length = member.length + 1; length < both.length; length++) {
@@ -161,7 +171,11 @@ class LoadFileTest {
     @Test
     void gzipMembersMayEndAnywhereInTheBuffer() throws IOException {
         byte[] member = gzip(utf8("a"));
-        byte[] packed = ByteBuffer.allocate(3 * member.length).put(member).put(member).put(member).array();
+        byte[] packed = ByteBuffer.allocate(3 * member.length)
+                .put(member)
+                .put(member)
+                .put(member)
+                .array();
         for (int buffer = 1; buffer <= packed.length; buffer++) {
             try (InputStream in = new StrictGzip(new ByteArrayInputStream(packed), buffer)) {
                 assertThat(in.readAllBytes(), is(utf8("aaa")));
@@ -176,8 +190,12 @@ class LoadFileTest {
 
     @Test
     void quotesCanBeTextAndKcatsBytesStayBytes() {
-        assertThat(read(utf8("id\tname\n1\t\"open\n2\tb"), "quotes=false"), contains(containsString("open"), containsString("b")));
-        assertThat(read("{\"offset\":0,\"payload\":\"\u00ff\\u0000\"}".getBytes(ISO_8859_1), "format=json"), contains("/wA="));
+        assertThat(
+                read(utf8("id\tname\n1\t\"open\n2\tb"), "quotes=false"),
+                contains(containsString("open"), containsString("b")));
+        assertThat(
+                read("{\"offset\":0,\"payload\":\"\u00ff\\u0000\"}".getBytes(ISO_8859_1), "format=json"),
+                contains("/wA="));
     }
 
     @Test
@@ -198,7 +216,8 @@ class LoadFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[1,2", "[1 2]", "[1,]", "{\"a\":1\n{\"a\":2}", "{\"a\":\"x\n\"}", "[1]\n[2]", "{a:1}", "}"})
+    @ValueSource(
+            strings = {"[1,2", "[1 2]", "[1,]", "{\"a\":1\n{\"a\":2}", "{\"a\":\"x\n\"}", "[1]\n[2]", "{a:1}", "}"})
     void brokenJsonIsRejected(String text) {
         assertThat(rejection(utf8(text), "format=values"), matchesPattern(".*(closed|comma|follows|Invalid JSON).*"));
     }
@@ -236,12 +255,22 @@ class LoadFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 604800000, delete, 1", "8, 604800000, 'compact,delete', 1", "6, 604800000, delete, 0", "8, -1, delete, 0", "8, 604800000, compact, 0"})
+    @CsvSource({
+        "8, 604800000, delete, 1",
+        "8, 604800000, 'compact,delete', 1",
+        "6, 604800000, delete, 0",
+        "8, -1, delete, 0",
+        "8, 604800000, compact, 0"
+    })
     void aNoteSaysWhereRetentionWillDeleteRecords(int days, String retention, String policy, int expected) {
         FileTopic topic = new FileTopic(SERVER, Map.of("retention.ms", retention, "cleanup.policy", policy));
         long timeMs = SERVER.clock.wallMs() - Duration.ofDays(days).toMillis();
 
-        assertThat(topic.load(utf8("{\"key\":\"k\",\"timestampMs\":" + timeMs + "}"), "format=json").get("notes").size(), is(expected));
+        assertThat(
+                topic.load(utf8("{\"key\":\"k\",\"timestampMs\":" + timeMs + "}"), "format=json")
+                        .get("notes")
+                        .size(),
+                is(expected));
     }
 
     @Test
@@ -250,7 +279,9 @@ class LoadFileTest {
 
         assertThat(rejection(utf8(rows + "1,2,3"), "format=csv"), startsWith("Line 50002: The row has 3 cells"));
         assertThat(rejection(utf8(rows + "x".repeat(1_100_000)), ""), containsString("max.message.bytes"));
-        assertThat(rejection(utf8(rows + "\"" + "x".repeat(9_000_000)), "format=csv"), containsString("A quote may not be closed"));
+        assertThat(
+                rejection(utf8(rows + "\"" + "x".repeat(9_000_000)), "format=csv"),
+                containsString("A quote may not be closed"));
     }
 
     @Test
@@ -261,7 +292,8 @@ class LoadFileTest {
     @Test
     void aRepeatedRequestStoresNoRecordTwiceAndAnotherFileNeedsAnotherKey() {
         FileTopic topic = new FileTopic(SERVER);
-        List<String> lines = IntStream.range(0, 12_000).mapToObj(Integer::toString).toList();
+        List<String> lines =
+                IntStream.range(0, 12_000).mapToObj(Integer::toString).toList();
         String text = String.join("\n", lines);
 
         for (int i = 0; i < 2; i++) {
@@ -286,7 +318,8 @@ class LoadFileTest {
             int from = 0;
             long line = 1;
             for (int to = step; to < bytes.length; to += step) {
-                JsonNode taken = topic.load(Arrays.copyOfRange(bytes, from, to), query + "&part=more&firstLine=" + line);
+                JsonNode taken =
+                        topic.load(Arrays.copyOfRange(bytes, from, to), query + "&part=more&firstLine=" + line);
                 from += taken.required("bytes").asInt();
                 line += taken.required("lines").asInt();
             }

@@ -1,19 +1,20 @@
 package io.jofka.node.records.files;
 
-import org.junit.jupiter.api.AfterAll;
-import io.jofka.node.records.DataServer;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
+import static io.jofka.node.records.files.FileTopic.utf8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
-import static io.jofka.node.records.files.FileTopic.utf8;
+
+import io.jofka.node.records.DataServer;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is saved loads again, and a spreadsheet takes its text for text. */
 class SaveFileTest {
@@ -35,9 +36,31 @@ class SaveFileTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{\"total\":12.50,\"n\":12345678901234567890}", "[1,\"a, ]}\\\"\",{}]", "plain \"text\" \\ with\nlines", "", "12.50",
-                "{not JSON}", " [1, 2] ", "{\n \"a\": 1\r\n}\n", "{\"a\":+1}", "[\"a\tb\"]", "[01]", "{\"a\":1,\"a\":2}", "\uFEFF{}", "\"text\"",
-                "null", "=1+1", "'=1", "@x", " -a", "\t1", "-5", "a\"b\r\nc", "007", "=\"007\"", "\0\1"
+                "{\"total\":12.50,\"n\":12345678901234567890}",
+                "[1,\"a, ]}\\\"\",{}]",
+                "plain \"text\" \\ with\nlines",
+                "",
+                "12.50",
+                "{not JSON}",
+                " [1, 2] ",
+                "{\n \"a\": 1\r\n}\n",
+                "{\"a\":+1}",
+                "[\"a\tb\"]",
+                "[01]",
+                "{\"a\":1,\"a\":2}",
+                "\uFEFF{}",
+                "\"text\"",
+                "null",
+                "=1+1",
+                "'=1",
+                "@x",
+                " -a",
+                "\t1",
+                "-5",
+                "a\"b\r\nc",
+                "007",
+                "=\"007\"",
+                "\0\1"
             })
     void aDumpIsReadBackByteForByteAndHasNoFormula(String value) {
         topic.load(utf8(value), "format=whole&key=%2Bk&header=h%3D1");
@@ -63,16 +86,21 @@ class SaveFileTest {
     void jsonIsIncludedOnlyIfItIsJsonForOthersToo() {
         topic.load(utf8("{\"a\":+1}\n{\"a\":1e5}"), "");
 
-        assertThat(topic.save("type=json").body().lines().toList(), contains(containsString("\"value\":\"{"), containsString("\"value\":{")));
+        assertThat(
+                topic.save("type=json").body().lines().toList(),
+                contains(containsString("\"value\":\"{"), containsString("\"value\":{")));
     }
 
     @Test
     void aSpreadsheetGetsAsTextWhatItWouldChange() {
-        topic.load(utf8("{\"a\":\"007\",\"b\":\"1/2\",\"c\":1234567890123456789,\"d\":19.90,\"e\":\"=A1\",\"f\":\"17\"}"), "");
+        topic.load(
+                utf8("{\"a\":\"007\",\"b\":\"1/2\",\"c\":1234567890123456789,\"d\":19.90,\"e\":\"=A1\",\"f\":\"17\"}"),
+                "");
 
         assertThat(
                 topic.save("columns=a,b,c,d,e,f&spreadsheet=true").body(),
-                is("\uFEFFa,b,c,d,e,f\r\n\"=\"\"007\"\"\",\"=\"\"1/2\"\"\",\"=\"\"1234567890123456789\"\"\",19.90,\"'=A1\",17\r\n"));
+                is(
+                        "\uFEFFa,b,c,d,e,f\r\n\"=\"\"007\"\"\",\"=\"\"1/2\"\"\",\"=\"\"1234567890123456789\"\"\",19.90,\"'=A1\",17\r\n"));
         assertThat(topic.save("columns=a,c&heading=false").body(), is("007,1234567890123456789\r\n"));
     }
 
@@ -83,7 +111,9 @@ class SaveFileTest {
 
         assertThat(topic.save(search + "&skipFailed=true").body(), is("_offset,\"n.m\"\r\n1,1\r\n3,3\r\n"));
         assertThat(topic.save("columns=_offset&heading=false&records=0:3,0:0-1").body(), is("3\r\n0\r\n1\r\n"));
-        assertThat(topic.save("columns=n,x&records=0:0").headers().firstValue("Jofka-Missing-Columns"), is(Optional.of("1")));
+        assertThat(
+                topic.save("columns=n,x&records=0:0").headers().firstValue("Jofka-Missing-Columns"),
+                is(Optional.of("1")));
         assertThat(topic.save(search).statusCode(), is(400));
         assertThat(topic.save("columns=n").body(), containsString("offset 2 of " + topic.name + "-0 is not JSON"));
         assertThat(topic.save("records=0:1,0:9").statusCode(), is(404));

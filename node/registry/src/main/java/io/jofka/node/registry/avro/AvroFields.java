@@ -1,12 +1,12 @@
 package io.jofka.node.registry.avro;
 
-import io.jofka.node.rest.data.schema.Columns;
-import java.util.HashMap;
-import java.util.Map;
 import io.jofka.node.registry.format.SchemaFields;
+import io.jofka.node.rest.data.schema.Columns;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;

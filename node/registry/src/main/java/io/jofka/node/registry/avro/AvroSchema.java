@@ -1,6 +1,5 @@
 package io.jofka.node.registry.avro;
 
-import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.JsonFault;
@@ -10,6 +9,7 @@ import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +146,8 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public Columns columns(@Nullable String message) {
         return root.branches().stream()
-                .filter(type -> type.kind == Schema.Type.RECORD && (message == null || type.name().equals(message)))
+                .filter(type -> type.kind == Schema.Type.RECORD
+                        && (message == null || type.name().equals(message)))
                 .map(AvroFields::columns)
                 .reduce(Columns.NONE, Columns::or);
     }

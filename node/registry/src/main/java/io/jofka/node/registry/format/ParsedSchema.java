@@ -1,7 +1,7 @@
 package io.jofka.node.registry.format;
 
-import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.util.List;

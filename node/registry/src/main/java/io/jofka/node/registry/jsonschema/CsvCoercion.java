@@ -1,6 +1,5 @@
 package io.jofka.node.registry.jsonschema;
 
-import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -10,6 +9,7 @@ import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.TextValues;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -119,7 +119,7 @@ final class CsvCoercion {
     private Column column(String name, StepBudget steps) {
         Column column = columns.get(name);
         if (column == null) {
-            
+
             List<Shape> shapes = shapesOf(name, steps);
             if (shapes.isEmpty()) {
                 rejectOtherCase(name, steps);

@@ -1,6 +1,5 @@
 package io.jofka.node.registry.jsonschema;
 
-import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.LargeNumbers;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.lang.ref.SoftReference;

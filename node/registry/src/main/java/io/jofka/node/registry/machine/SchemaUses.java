@@ -1,8 +1,8 @@
 package io.jofka.node.registry.machine;
 
-import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.RetiredId;
 import java.nio.ByteBuffer;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the schemas of a registry that records name, such as those of dead letters and copies. Thread-safe. */
 public final class SchemaUses {
-    
 
     private final RegistryState registry;
     private final Map<Integer, RetiredId> retired = new HashMap<>();
@@ -66,7 +65,8 @@ public final class SchemaUses {
                 usedRetired.put(id, retired.get(id));
             } else if (registry.hasSchema(id)) {
                 Set<String> subjects = origins.computeIfAbsent(id, _ -> new TreeSet<>());
-                DeadLetterOrigin.of(record.headers()).map(origin -> origin.topic() + "-" + part)
+                DeadLetterOrigin.of(record.headers())
+                        .map(origin -> origin.topic() + "-" + part)
                         .filter(subject ->
                                 registry.versionsWith(subject, id).findAny().isPresent())
                         .ifPresent(subjects::add);

@@ -1,6 +1,5 @@
 package io.jofka.node.registry.protobuf;
 
-import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides whether JSON that two versions accept is the same value in both. Single use. */
 final class ProtobufEquivalence {
@@ -30,10 +30,13 @@ final class ProtobufEquivalence {
         while (!pending.isEmpty()) {
             Pair next = pending.remove();
             if (seen.add(next) && !hasSameFields(next.older(), next.newer(), next.value())) {
-                return false; } }
- return givesOptionalField || !lacksOptionalField; }
+                return false;
+            }
+        }
+        return givesOptionalField || !lacksOptionalField;
+    }
 
- private boolean hasSameFields(MessageType older, MessageType newer, JsonOutline value) {
+    private boolean hasSameFields(MessageType older, MessageType newer, JsonOutline value) {
         for (Field before : older.fields) {
             for (String name : List.of(before.name, before.descriptor.getJsonName())) {
                 Field after = newer.field(name);
@@ -43,9 +46,12 @@ final class ProtobufEquivalence {
             }
             // a renamed field is given in no JSON that both accept, but readers find it by its number
             Field renamed = newer.field(before.number);
-            if (renamed != null && !isSame(before, renamed, Optional.empty())) { return false; }
+            if (renamed != null && !isSame(before, renamed, Optional.empty())) {
+                return false;
+            }
             if (renamed != null && renamed.presence && !before.presence) {
-                boolean isGiven = Stream.of(before.name, before.descriptor.getJsonName()).anyMatch(value.knownMembers()::containsKey);
+                boolean isGiven = Stream.of(before.name, before.descriptor.getJsonName())
+                        .anyMatch(value.knownMembers()::containsKey);
                 givesOptionalField |= isGiven;
                 lacksOptionalField |= !isGiven;
             }

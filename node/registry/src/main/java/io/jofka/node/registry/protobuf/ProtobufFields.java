@@ -1,14 +1,14 @@
 package io.jofka.node.registry.protobuf;
 
-import java.util.stream.Collectors;
-import io.jofka.node.rest.data.schema.Columns;
-import java.util.stream.Stream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.protobuf.MessageType.Field;
+import io.jofka.node.rest.data.schema.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the fields of a message. */
 final class ProtobufFields {
@@ -34,17 +34,19 @@ final class ProtobufFields {
     }
 
     private static Columns.Type columnType(Field field) {
-        return field.repeated ? Columns.Type.OTHER : switch (field.type.getJavaType()) {
-            case BOOLEAN -> Columns.Type.BOOLEAN;
-            case INT, LONG, FLOAT, DOUBLE -> Columns.Type.NUMBER;
-            case STRING, BYTE_STRING, ENUM -> Columns.Type.OTHER;
-            case MESSAGE ->
-                switch (field.messageType().shape) {
-                    case TIMESTAMP -> Columns.Type.TIMESTAMP;
-                    case ONLY_FIELD -> columnType(field.messageType().fields[0]);
-                    default -> Columns.Type.OTHER;
+        return field.repeated
+                ? Columns.Type.OTHER
+                : switch (field.type.getJavaType()) {
+                    case BOOLEAN -> Columns.Type.BOOLEAN;
+                    case INT, LONG, FLOAT, DOUBLE -> Columns.Type.NUMBER;
+                    case STRING, BYTE_STRING, ENUM -> Columns.Type.OTHER;
+                    case MESSAGE ->
+                        switch (field.messageType().shape) {
+                            case TIMESTAMP -> Columns.Type.TIMESTAMP;
+                            case ONLY_FIELD -> columnType(field.messageType().fields[0]);
+                            default -> Columns.Type.OTHER;
+                        };
                 };
-        };
     }
 
     /** Whether the client knows the field only by its JSON name. */

@@ -1,6 +1,5 @@
 package io.jofka.node.registry.protobuf;
 
-import io.jofka.node.rest.data.schema.Columns;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -12,6 +11,7 @@ import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jofka.node.registry.typed;
 
-import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.JsonText;
+import io.jofka.node.common.DeadLetterOrigin;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes for one reader. What it remembers of topics and rights lasts until the metadata changes. Not thread-safe. */
 final class PlainJsonDecoder implements RecordDecoder {
-    
+
     private static final int MAX_RIGHTS = 256;
 
     private final SchemaLookup lookup;
@@ -42,7 +42,7 @@ final class PlainJsonDecoder implements RecordDecoder {
 
     private Optional<Boolean> isExact = Optional.empty();
     private long index = -1;
- private boolean hasSkippedId;
+    private boolean hasSkippedId;
     private Optional<String> message = Optional.empty();
 
     PlainJsonDecoder(SchemaLookup lookup, Predicate<String> mayDescribe) {
@@ -53,7 +53,7 @@ final class PlainJsonDecoder implements RecordDecoder {
     @Override
     public int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out) {
         ByteBuffer data = part == RecordPart.KEY ? record.key() : record.value();
-hasSkippedId = false;
+        hasSkippedId = false;
         if (data == null || !wire.read(data, part.idIn(record.headers()))) {
             return data != null && part == RecordPart.VALUE && view.reader().isKnown()
                     ? decodePlain(topic, data, record.headers(), view, out)
@@ -67,14 +67,17 @@ hasSkippedId = false;
         try {
             SchemaLookup.Subjects subjects = subjects(topic, part);
             boolean isExpected = (anyId || subjects.rule.isTyped()) && !mayBeNumber;
-            TopicSchema schema = subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
+            TopicSchema schema =
+                    subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
             if (schema == null && isExpected) {
                 throw new InvalidValue("Schema " + wire.idText() + " is unknown.");
             } else if (schema == null || (hasSizeOfLong && !schema.belongsToTopic && !anyId && !isExpected)) {
                 return NO_SCHEMA;
             }
             // bytes that do not fit a foreign schema may only look like an id
-            isGuess = mayBeNumber ? !(schema.belongsToTopic && subjects.rule.isTyped()) : !(schema.belongsToTopic || isExpected);
+            isGuess = mayBeNumber
+                    ? !(schema.belongsToTopic && subjects.rule.isTyped())
+                    : !(schema.belongsToTopic || isExpected);
             return write(schema, data, part == RecordPart.KEY ? view.as(VersionPin.AUTO) : view, out);
         } catch (InvalidValue invalid) {
             out.length(length);
@@ -94,7 +97,8 @@ hasSkippedId = false;
 
     /** Completes JSON from before its topic, or the original topic of a dead letter, became typed. */
     private int decodePlain(String topic, ByteBuffer data, List<RecordHeader> headers, JsonView view, JsonOut out) {
-        String origin = DeadLetterOrigin.of(headers).map(DeadLetterOrigin::topic).orElse(topic);
+        String origin =
+                DeadLetterOrigin.of(headers).map(DeadLetterOrigin::topic).orElse(topic);
         TopicRule rule = subjects(origin, RecordPart.VALUE).rule;
         byte[] json = new byte[data.remaining()];
         data.get(data.position(), json);
@@ -143,7 +147,8 @@ hasSkippedId = false;
             return schema;
         }
         Optional<TopicSchema> original = DeadLetterOrigin.of(record.headers())
-                .map(origin -> lookup.subjects(lookup.rule(origin.topic(), subjects.rule.part())).find(wire))
+                .map(origin -> lookup.subjects(lookup.rule(origin.topic(), subjects.rule.part()))
+                        .find(wire))
                 .filter(found -> found.belongsToTopic);
         if (original.isPresent()) {
             return original.get();

@@ -1,6 +1,5 @@
 package io.jofka.node.registry.typed;
 
-import io.jofka.node.rest.data.schema.Columns;
 import com.google.common.base.Strings;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
@@ -10,6 +9,7 @@ import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.ClassFields;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -56,7 +56,9 @@ final class PlainJsonEncoder implements RecordEncoder {
         this.mayDescribe = mayDescribe;
         this.choices = choices;
         this.check = new PartCheck(lookup, rule, () -> choices.catchUp(lookup::catchUp));
-        this.isTyped = choices.isRetry() ? choices.get(choiceName()).isPresent() : rule.isTyped() || (choices.usesSubjects() && hasSubject());
+        this.isTyped = choices.isRetry()
+                ? choices.get(choiceName()).isPresent()
+                : rule.isTyped() || (choices.usesSubjects() && hasSubject());
         if (isTyped) {
             choices.put(choiceName(), DEFAULT_SCHEMA);
         }
@@ -111,7 +113,10 @@ final class PlainJsonEncoder implements RecordEncoder {
     private List<VersionSelection.Candidate> candidates(int schemaId, @Nullable String message) {
         return schemaId != DEFAULT_SCHEMA
                 ? List.of(new VersionSelection.Candidate(schemaId, message))
-                : byMessage.computeIfAbsent(Strings.nullToEmpty(message), this::newSelectionState).rule().candidates();
+                : byMessage
+                        .computeIfAbsent(Strings.nullToEmpty(message), this::newSelectionState)
+                        .rule()
+                        .candidates();
     }
 
     private TopicSchema readable(int id) {
@@ -167,8 +172,7 @@ final class PlainJsonEncoder implements RecordEncoder {
      * @param omitsForbidden a class cannot leave a field out, and a JSON Schema may allow that rather than null
      */
     private FieldRules nullRules(int id, ClassFields fields, boolean omitsForbidden) {
-        ParsedSchema schema =
-                readable(id).parsed();
+        ParsedSchema schema = readable(id).parsed();
         Map<String, Integer> mapDepths = new HashMap<>();
         Map<String, String> nulls = new HashMap<>();
         fields.types()
@@ -220,8 +224,7 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     /** Tries to write each value also under its aliases, then without them, since an alias may have another type. */
     private Stream<Target> jsonTargets(int id, ClassFields fields) {
-        ParsedSchema schema =
-                readable(id).parsed();
+        ParsedSchema schema = readable(id).parsed();
         Map<String, String> copies = fields.aliasesIf(
                 (alias, _) -> schema.property(alias, new HashMap<>()).isPresent());
         return Stream.of(copies, Map.<String, String>of())
@@ -263,8 +266,7 @@ final class PlainJsonEncoder implements RecordEncoder {
             encoded = new Encoded(WireFormat.withId(schemaId, data, data.length), null);
         } else {
             int id = schemaId == DEFAULT_SCHEMA ? check.schema(idHeader).id : schemaId;
-            encoded = withHeader(
-                    readable(id), data(json, id, message, coerce), idHeader);
+            encoded = withHeader(readable(id), data(json, id, message, coerce), idHeader);
         }
         checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
         return encoded;

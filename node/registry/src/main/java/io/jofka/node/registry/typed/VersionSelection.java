@@ -112,10 +112,10 @@ final class VersionSelection {
     }
 
     List<Candidate> candidates() {
- return candidates;
- }
+        return candidates;
+    }
 
-/** Throws the error of the newest version if none accepts the JSON. */
+    /** Throws the error of the newest version if none accepts the JSON. */
     Result select(ByteBuffer json, Encoder encoder, boolean coerce) {
         int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
         BitSet skipped = coerce ? lackingColumns(json) : NONE;

@@ -1,5 +1,7 @@
 package io.jofka.node.rest.resource;
 
+import java.lang.reflect.Field;
+import jakarta.ws.rs.BeanParam;
 import com.google.common.primitives.Ints;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.node.rest.OpenApiContract;
@@ -43,10 +45,11 @@ public final class DeclaredParameters implements DynamicFeature {
         Operation operation = operationOf(method);
         Map<String, Class<?>> types = new LinkedHashMap<>();
         for (Parameter parameter : method.getParameters()) {
-            QueryParam query = parameter.getAnnotation(QueryParam.class);
-            if (query != null) {
-                types.put(query.value(), parameter.getType());
-                requireSameDefault(operation, query.value(), parameter.getAnnotation(DefaultValue.class));
+            declare(operation, parameter, parameter.getType(), types);
+            if (parameter.isAnnotationPresent(BeanParam.class)) {
+                for (Field field : parameter.getType().getDeclaredFields()) {
+                    declare(operation, field, field.getType(), types);
+                }
             }
         }
         if (!types.keySet().equals(operation.query().keySet())) {
@@ -55,6 +58,15 @@ public final class DeclaredParameters implements DynamicFeature {
                     + resource.getResourceClass().getSimpleName());
         }
         context.register(new Validation(operation, types));
+    }
+
+        private static void declare(
+            Operation operation, AnnotatedElement element, Class<?> type, Map<String, Class<?>> types) {
+        QueryParam query = element.getAnnotation(QueryParam.class);
+        if (query != null) {
+            types.put(query.value(), type);
+            requireSameDefault(operation, query.value(), element.getAnnotation(DefaultValue.class));
+        }
     }
 
     /** @throws IllegalStateException if the document does not describe this resource method */

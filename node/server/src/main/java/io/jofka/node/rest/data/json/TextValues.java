@@ -1,8 +1,5 @@
 package io.jofka.node.rest.data.json;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -15,6 +12,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -128,9 +128,9 @@ public final class TextValues {
             }
             String plain = at > to || at == start + 1 ? null : resolvedToken(bytes, start, at);
             if (plain != null) {
-if (plain.startsWith("\"{") || plain.startsWith("\"[")) {
-nested.add(plain.substring(1, plain.length() - 1));
-}
+                if (plain.startsWith("\"{") || plain.startsWith("\"[")) {
+                    nested.add(plain.substring(1, plain.length() - 1));
+                }
                 text.append(new String(bytes, copied, start - copied, StandardCharsets.UTF_8))
                         .append(plain);
                 copied = at;

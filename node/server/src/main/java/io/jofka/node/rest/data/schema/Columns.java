@@ -2,6 +2,7 @@ package io.jofka.node.rest.data.schema;
 
 import java.util.HashMap;
 import java.util.Map;
+
 /**
  * The top-level fields of a schema, as the columns of a table.
  *

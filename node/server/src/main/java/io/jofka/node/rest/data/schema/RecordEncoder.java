@@ -1,8 +1,8 @@
 package io.jofka.node.rest.data.schema;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**

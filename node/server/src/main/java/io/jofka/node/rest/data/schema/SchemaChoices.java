@@ -18,7 +18,7 @@ public final class SchemaChoices {
     private final Map<String, Integer> choices = new TreeMap<>();
     private final Map<RecordPart, VersionPin> pins;
     private final boolean usesSubjects;
- private boolean isRetry;
+    private boolean isRetry;
     private OptionalInt olderSchema = OptionalInt.empty();
     private @Nullable Boolean isCurrent;
 

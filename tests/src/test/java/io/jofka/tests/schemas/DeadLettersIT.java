@@ -1,0 +1,72 @@
+package io.jofka.tests.schemas;
+
+import static io.jofka.tests.schemas.TypedTopic.order;
+import static io.jofka.tests.schemas.TypedTopic.text;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Dead letters of other programs are decoded, found and returned to the topic that they came from. */
+class DeadLettersIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(NodeOptions.fresh("dead-letters"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String letter(String origin, int schemaId, String avro) {
+        return "{'valueBase64':'" + TypedTopic.base64(TypedTopic.framed(schemaId, avro))
+                + "','headers':[{'name':'kafka_dlt-original-topic','value':'" + origin + "'}]}";
+    }
+
+    @Test
+    void aSearchDecodesByTheIdAndCountsWhatItCannotDecode() {
+        int id = TypedTopic.create(node.api(), "orders", 1, "").register("-value", order(""));
+        TypedTopic dead = TypedTopic.create(node.api(), "orders-dlt", 1, "");
+        dead.produce(letter("orders", id, "f2c001"), letter("orders", 9_999, "02"))
+                .orFail();
+        JsonNode page = dead.search("contains", "12345", "origin", "true");
+        assertThat(text(page.at("/records/0/origin/topic")), is("'orders'"));
+        assertThat(page.findValuesAsText("offset"), contains("0"));
+        assertThat(page.at("/progress/failed").asInt(), is(1));
+    }
+
+    @Test
+    void aSearchSeesJsonInsideAString() {
+        TypedTopic topic = TypedTopic.create(node.api(), "envelopes", 1, "");
+        topic.produce("{'value':{'payload':'{\\'name\\':\\'M\\\\u00fcller\\'}'}}")
+                .orFail();
+        assertThat(topic.search("contains", "Müller").findValuesAsText("offset"), contains("0"));
+    }
+
+    @Test
+    void aReplayLeavesOutTheLettersOfOtherTopics(@TempDir Path folder) {
+        TypedTopic target = TypedTopic.create(node.api(), "mails", 1, "");
+        TypedTopic.create(node.api(), "shared-dlt", 1, "")
+                .produce(letter("mails", 9_999, "02"), letter("bills", 9_999, "04"))
+                .orFail();
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        assertThat(cli.run("topic copy shared-dlt mails").err(), containsString("--any-origin"));
+        assertThat(target.column("offset"), contains("0"));
+        cli.run("topic copy shared-dlt mails --any-origin").ok();
+        assertThat(target.column("offset"), contains("0", "1", "2"));
+    }
+}

@@ -1,0 +1,124 @@
+package io.jofka.tests.schemas;
+
+import static io.jofka.tests.schemas.TypedTopic.order;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files that the node loads and saves: all or nothing, also after a crash, and in the notations of spreadsheets. */
+class FilesIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(NodeOptions.fresh("files"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String rows(int count) {
+        return IntStream.range(0, count).mapToObj(n -> n + "\r\n").collect(Collectors.joining("", "n\r\n", ""));
+    }
+
+    private static Rest.Answer load(Rest api, String topic, String csv) {
+        return api.post(
+                "/topics/" + topic + "/records/file",
+                csv.getBytes(StandardCharsets.UTF_8),
+                Map.of("Content-Type", "text/csv", "Idempotency-Key", topic));
+    }
+
+    @Test
+    void aFaultInALateRowStoresNothing() {
+        TypedTopic topic = TypedTopic.create(node.api(), "late", 1, "");
+        topic.register("-value", order(""));
+        Rest.Answer answer = load(node.api(), "late", rows(12_000) + "n/a\r\n");
+        assertThat(answer.text(), answer.json().path("line").asInt(), is(12_002));
+        assertThat(topic.column("value"), is(empty()));
+    }
+
+    @Test
+    void optionsDecideWhatCellsCanMeanInTwoWays(@TempDir Path folder) throws IOException {
+        TypedTopic topic = TypedTopic.create(node.api(), "sheet", 1, "");
+        topic.register("-value", order(",{'name':'at','type':{'type':'long','logicalType':'timestamp-millis'}}"));
+        Files.writeString(folder.resolve("rows.csv"), "N;AT\n1.250;2/3/2026 14:30\n");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        StringBuilder line = new StringBuilder("produce sheet -f csv DIR/rows.csv");
+        for (String option : List.of("--decimal-separator comma", "--date-order dmy", "--time-zone Europe/Berlin")) {
+            assertThat(cli.run(line.toString()).failed(5), containsString(option.replaceFirst(" .*", "")));
+            line.append(' ').append(option);
+        }
+        cli.run(line.toString()).ok();
+        assertThat(topic.column("value"), contains("{'n':1250,'at':'2026-03-02T13:30:00Z'}"));
+    }
+
+    @Test
+    void aCommandThatIsResumedStoresNothingTwice(@TempDir Path folder) throws IOException {
+        TypedTopic topic = TypedTopic.create(node.api(), "resumed", 1, "");
+        Files.writeString(folder.resolve("a.txt"), "a\n");
+        Files.writeString(folder.resolve("b.txt"), "b\n");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.run("produce resumed --resume first DIR/a.txt").ok();
+        cli.run("produce resumed --resume first DIR/a.txt DIR/b.txt").ok();
+        assertThat(topic.column("value"), contains("'a'", "'b'"));
+    }
+
+    @Test
+    void aLoadContinuesAfterACrash(@TempDir Path folder) {
+        try (TestCluster cluster = TestCluster.crashable("file-crash", 1, options -> options)) {
+            Rest api = cluster.node(1).api();
+            api.createTopic("crash", 1, Map.of());
+            String csv = rows(22_000);
+            // the quota holds the load after its first records
+            new EmbeddedCli(cluster.node(1).rest(), folder)
+                    .run("quota set --for-user * producer_byte_rate=1000")
+                    .ok();
+            CompletableFuture<Rest.Answer> first = CompletableFuture.supplyAsync(() -> load(api, "crash", csv));
+            Await.until(
+                    TypedTopic.DEADLINE,
+                    "some records",
+                    () -> !api.get("/topics/crash/records?maxRecords=1")
+                            .json()
+                            .path("records")
+                            .isEmpty());
+            cluster.kill(1);
+            assertThat(
+                    first.handle((answer, broken) -> broken == null && answer.status() == 200)
+                            .join(),
+                    is(false));
+
+            cluster.start(1);
+            Rest again = cluster.node(1).api();
+            new EmbeddedCli(cluster.node(1).rest(), folder)
+                    .run("quota delete --for-user * producer_byte_rate")
+                    .ok();
+            assertThat(load(again, "crash", csv).orFail().json().path("records").asInt(), is(22_000));
+            assertThat(again.get("/topics/crash/records/file?columns=n").text().replace("\"", ""), is(csv));
+        }
+    }
+}
