@@ -550,7 +550,7 @@ paths:
       x-right: write topic
       tags: [Topics]
       summary: Encode plain JSON with the schemas of a topic
-      description: For clients that build record batches themselves. Nothing is stored. Without the fields of a class, a key gets the oldest version that it fits, and a value the newest version.
+      description: For clients that build record batches themselves. Nothing is stored. Without the fields of a class, a key gets the oldest version that it fits, and a value the version that a post would get.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EncodeRequest'}}}}
       responses:
         '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}
@@ -5820,6 +5820,7 @@ components:
         deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
         withdrawn: {type: boolean, description: "Whether an imported version is withdrawn"}
         parentVersion: {type: integer, format: int32, description: "The version that was the newest when this one was registered, or 0. Absent if that is the one before"}
+        warnings: {type: array, items: {type: string}, description: "Present after a registration if plain JSON in a typed topic will not use this version for some or all records"}
       example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
     SchemaContent:
       type: object
@@ -5849,6 +5850,7 @@ components:
         deleted: {type: boolean, description: "Present if the version is soft-deleted"}
         withdrawn: {type: boolean, description: "Present if it was rolled back or withdrawn. Its defaults and aliases then do not apply to other versions"}
         parentVersion: {type: integer, format: int32, description: "The version that was the newest when this one was registered, or 0. Absent if that is the one before"}
+        warnings: {type: array, items: {type: string}, description: "Present after a registration if plain JSON in a typed topic will not use this version for some or all records"}
     SubjectVersion:
       type: object
       required: [subject, version]
@@ -5867,6 +5869,7 @@ components:
       properties:
         is_compatible: {type: boolean}
         messages: {type: array, items: {type: string}}
+        warnings: {type: array, items: {type: string}, description: "With verbose, the warnings that a registration would return, if any"}
     RegistryConfig:
       type: object
       properties:

@@ -70,7 +70,12 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
   });
   const isChecked = JSON.stringify(check.variables) === JSON.stringify(draft);
   const isReady = subject !== '' && !check.isPending && !register.isPending;
-  const submit = () => check.mutate(draft, { onSuccess: (result) => result.is_compatible && register.mutate(call) });
+  // A warning stops the first attempt, since the dialog closes after the registration.
+  const isWarned = isChecked && !!check.data?.warnings;
+  const submit = () =>
+    check.mutate(draft, {
+      onSuccess: (result) => result.is_compatible && (isWarned || !result.warnings) && register.mutate(call),
+    });
   return (
     <Dialog title={given ? `New version of ${given}` : 'Register schema'} close={close} submit={submit} wide>
       {!given && (
@@ -120,8 +125,9 @@ function Verdict({ of, isCurrent }: { of: Schema['CompatibilityResult']; isCurre
   if (of.is_compatible) {
     return (
       isCurrent && (
-        <div className="notice ok" role="status">
+        <div className={of.warnings ? 'notice' : 'notice ok'} role="status">
           <strong>Compatible</strong>
+          {of.warnings && <p>{of.warnings.join(' ')} Choose Register to add it anyway.</p>}
         </div>
       )
     );

@@ -99,7 +99,7 @@ final class SchemaCommands {
 
     @Command(description = "Add a version to a subject, unless it has this schema.")
     void register(@Mixin SchemaFile file) throws IOException {
-        RegisteredSchema done = schemas().register(file.subject(), file.read(main));
+        RegisteredSchema done = schemas().register(file.subject(), file.read(main), main::note);
         report(
                 done,
                 "The schema is version " + done.version() + " of " + file.subject() + ", with id " + done.id() + ".");
@@ -107,7 +107,7 @@ final class SchemaCommands {
 
     @Command(description = "Check whether a schema can be the next version of a subject; exit code 1 if not.")
     int check(@Mixin SchemaFile file) throws IOException {
-        List<String> reasons = schemas().check(file.subject(), file.read(main));
+        List<String> reasons = schemas().check(file.subject(), file.read(main), main::note);
         report(
                 new TreeMap<>(Map.of("compatible", reasons.isEmpty(), "messages", reasons)),
                 "The schema is " + (reasons.isEmpty() ? "" : "not ") + "compatible with " + file.subject() + ".");

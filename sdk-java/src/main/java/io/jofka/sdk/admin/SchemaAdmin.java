@@ -15,6 +15,7 @@ import io.jofka.sdk.json.Json;
 import io.jofka.sdk.json.Problems;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,20 @@ public final class SchemaAdmin {
 
     /** Adds a version, unless the subject has this schema. Status 409 means that it is incompatible. */
     public RegisteredSchema register(String subject, SchemaSpec schema) {
-        return send("POST", path("/subjects/{}/versions", subject), schema).as(RegisteredSchema.class);
+        return register(subject, schema, warning -> {});
+    }
+
+    /** The same, and passes on the node's warnings, which say that plain JSON will not use the version. */
+    public RegisteredSchema register(String subject, SchemaSpec schema, Consumer<String> warnings) {
+        HttpResponse response = send("POST", path("/subjects/{}/versions", subject), schema);
+        passWarnings(Json.members(response.body()), warnings);
+        return response.as(RegisteredSchema.class);
+    }
+
+    private static void passWarnings(Map<String, @Nullable Object> response, Consumer<String> warnings) {
+        if (response.get("warnings") instanceof List<?> texts) {
+            texts.forEach(text -> warnings.accept(String.valueOf(text)));
+        }
     }
 
     /** Returns the version of the subject that has this schema. */
@@ -72,9 +86,15 @@ public final class SchemaAdmin {
 
     /** Returns why the schema cannot be the next version of the subject; empty if it can. */
     public List<String> check(String subject, SchemaSpec schema) {
+        return check(subject, schema, warning -> {});
+    }
+
+    /** The same, and passes on the warnings that a registration would get. */
+    public List<String> check(String subject, SchemaSpec schema, Consumer<String> warnings) {
         Map<String, @Nullable Object> result =
                 Json.members(send("POST", path("/compatibility/subjects/{}/versions?verbose=true", subject), schema)
                         .body());
+        passWarnings(result, warnings);
         if (Boolean.TRUE.equals(result.get("is_compatible"))) {
             return List.of();
         }

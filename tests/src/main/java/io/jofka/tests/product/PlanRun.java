@@ -4,6 +4,7 @@ import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.clients.BackgroundLoad;
 import io.jofka.tests.product.clients.RestMember;
+import io.jofka.tests.product.clients.TypedProducers;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.model.Violation;
 import io.jofka.tests.product.plan.Plan;
@@ -81,6 +82,7 @@ public final class PlanRun {
         lines.add("schedule do=check");
         lines.forEach(line -> take(world, Actions.step(line), "in the final checks"));
         position = "in the final checks";
+        world.clients(TypedProducers.class).forEach(TypedProducers::check);
         for (RestMember member : world.clients(RestMember.class)) {
             if (!member.topics().isEmpty()) {
                 // a new member shows what was committed

@@ -55,7 +55,8 @@ final class UserViews {
             "queue", List.of("q1"),
             "transaction", List.of("t1"),
             "user", List.of(Site.USER));
-    private static final Map<String, String> QUERIES = Map.of("readLatest", "?key=k1");
+    private static final Map<String, String> QUERIES =
+            Map.of("readLatest", "?key=k1", "saveFile", "?isolation=readCommitted");
     private static final Map<String, String> PATHS = new ConcurrentHashMap<>();
 
     private UserViews() {}

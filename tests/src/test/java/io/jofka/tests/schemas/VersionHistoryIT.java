@@ -7,10 +7,13 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -195,6 +198,53 @@ class VersionHistoryIT {
         topic.deleteSubject("-value/versions/2");
         topic.register("-value", order(field("'c','aliases':['a']", 1)));
         assertThat(latest(topic), is("{'n':1,'c':5}"));
+    }
+
+    @Test
+    void registeringAVersionThatPlainJsonWillNotUseNamesTheSetting(@TempDir Path folder) throws IOException {
+        TypedTopic topic = typed("warned");
+        String first = "syntax='proto3'; message O { float price=1; }";
+        String added = first.replace("}", "int32 n=2; }");
+        String replaced = "syntax='proto3'; message O { reserved 1; int32 n=2; double price=3; }";
+        for (String harmless : List.of(first, added)) {
+            assertThat(topic.register("warned-value", "PROTOBUF", harmless).has("warnings"), is(false));
+        }
+        Files.writeString(folder.resolve("o.proto"), replaced);
+
+        for (String command : List.of("check", "register")) {
+            EmbeddedCli.Outcome outcome =
+                    new EmbeddedCli(node.rest(), folder).run("schema " + command + " warned-value DIR/o.proto");
+            assertThat(outcome.err(), outcome.exit(), is(0));
+            assertThat(
+                    outcome.err(),
+                    stringContainsInOrder(
+                            "will not use version 3", "version 1 accepts", "schema.value.version=latest"));
+        }
+        assertThat(
+                topic.register("warned-value", "PROTOBUF", first)
+                        .at("/warnings/0")
+                        .asText(),
+                containsString("schema.value.version=1"));
+        topic.configure("schema.value.version", "2");
+        assertThat(
+                topic.register("warned-value", "PROTOBUF", replaced)
+                        .at("/warnings/0")
+                        .asText(),
+                containsString("selects version 2"));
+        topic.configure("schema.value.version", "latest");
+        assertThat(topic.register("warned-value", "PROTOBUF", replaced).has("warnings"), is(false));
+    }
+
+    @Test
+    void aNewVersionOfKeysGetsAWarningOnlyIfKeysAreTyped() {
+        TypedTopic topic = typed("keyed");
+        topic.register("-key", order(""));
+        String second = order(field("'shop'", 0));
+        assertThat(topic.register("keyed-key", "AVRO", second).has("warnings"), is(false));
+        topic.configure("schema.key", "full");
+        assertThat(
+                topic.register("keyed-key", "AVRO", second).at("/warnings/0").asText(),
+                containsString("schema.key.version=2"));
     }
 
     private static String latest(TypedTopic topic) {

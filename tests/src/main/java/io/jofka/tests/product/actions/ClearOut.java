@@ -4,6 +4,7 @@ import io.jofka.tests.product.clients.Batch;
 import io.jofka.tests.product.clients.DailySchedule;
 import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TransactionOwner;
+import io.jofka.tests.product.clients.TypedProducers;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.Site;
@@ -43,6 +44,7 @@ final class ClearOut extends Action {
         List.copyOf(world.model().queues().keySet())
                 .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
         world.clients(DailySchedule.class).forEach(DailySchedule::delete);
+        world.clients(TypedProducers.class).forEach(TypedProducers::delete);
         world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));
         // a backup stays until a later one is older than jofka.backup.keep
         Actions.run(world, "backup by=request");

@@ -37,10 +37,9 @@ final class Restore extends Action {
     @Override
     public void run(World world, Step step) {
         String name = step.text("topic");
-        Instant oldest = world.calendar().instant().minus(KEEP);
         List<BackupFacts> backups = world.model().backups().stream()
                 .filter(one -> one.topics().containsKey(name))
-                .filter(one -> one.folder().isPresent() || one.time().isAfter(oldest))
+                .filter(one -> isKept(world, one))
                 .toList();
         if (backups.isEmpty()) {
             return;
@@ -70,8 +69,13 @@ final class Restore extends Action {
                         .orFail());
     }
 
+    static boolean isKept(World world, BackupFacts backup) {
+        return backup.folder().isPresent()
+                || backup.time().isAfter(world.calendar().instant().minus(KEEP));
+    }
+
     /** With a name, even its own, a topic comes back without groups, queues and idempotency keys. */
-    private static void restore(World world, BackupFacts backup, String name, String newName) {
+    static void restore(World world, BackupFacts backup, String name, String newName) {
         if (backup.folder().isPresent()) {
             world.site()
                     .command("restore --source %s --topic %s --as %s --offset-gap %d"

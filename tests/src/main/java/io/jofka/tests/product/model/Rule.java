@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 public enum Rule {
     LOST("an acknowledged record stays until a deletion that a user has configured"),
     ONCE("a record is stored once, in order and with its value, and no offset names two records"),
+    MEANING(
+            "through all changes of its schemas, a value reads as it was sent, and a key keeps its bytes and partition"),
     INVISIBLE("rejected, aborted, uncommitted and deleted records do not appear"),
     SKIPPED("no reader skips a record without saying so"),
     REPEATED("a reader repeats only what was not confirmed, or what a reset has selected"),

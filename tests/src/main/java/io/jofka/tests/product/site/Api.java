@@ -82,7 +82,10 @@ public final class Api {
         }
         answer.header("Jofka-Metadata-Index")
                 .ifPresent(index -> metadataIndex.accumulateAndGet(Long.parseLong(index), Math::max));
-        boolean isJson = answer.header("Content-Type").orElse("").contains("json");
+        // like Confluent's, the registry gives the bare text of a schema in any language a JSON type
+        boolean isSchemaText = answer.status() == 200 && request.path().endsWith("/schema");
+        boolean isJson =
+                !isSchemaText && answer.header("Content-Type").orElse("").contains("json");
         Response response = new Response(
                 request, answer.status(), isJson ? answer.json() : Rest.JSON.valueToTree(answer.text()), false);
         Rule.HEALTH.check(answer.status() != 500, response::toString);

@@ -45,10 +45,11 @@ final class ChangedDefaults {
                 .filter(before -> record.readerField(before.pos()) >= 0)
                 .flatMap(before -> {
                     Schema.Field field = newer.schema.getFields().get(record.readerField(before.pos()));
-                    // an empty cell of a text is that text
+                    // an empty cell of a text or of bytes is that value
                     boolean blankIsDefault = isRow
                             && newer.children[field.pos()].branches().stream()
-                                    .noneMatch(type -> type.kind == Schema.Type.STRING);
+                                    .noneMatch(type -> type.kind == Schema.Type.STRING
+                                            || (type.kind == Schema.Type.BYTES && type.logical == null));
                     return value.lacks(field.name(), blankIsDefault) && hasChanged(before, field)
                             ? Stream.of(field.name())
                             : inChild(value.knownMembers().get(field.name()), record.child(before.pos()));

@@ -1,14 +1,12 @@
 package io.jofka.node.registry.catalog;
 
-import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.SchemaType;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The registry as this node knows it now. Never waits for other nodes. Thread-safe. */
-public interface SchemaCatalog {
+public interface SchemaCatalog extends SchemasById {
     /**
      * @param deleted whether it is soft-deleted
      * @param keepsProducers false if all producers of plain JSON were moved to it, so that older versions are out of use
@@ -27,8 +25,6 @@ public interface SchemaCatalog {
     /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
     long revision();
 
-    Optional<SchemaType> type(int id);
-
     Optional<UUID> guid(int id);
 
     /** Several only after an import of equal schemas. */
@@ -44,9 +40,6 @@ public interface SchemaCatalog {
     List<Version> usages(int id);
 
     List<String> subjects(String prefix);
-
-    /** From a cache, or parsed now. */
-    Optional<ParsedSchema> parsed(int id);
 
     /** Whether the caller may describe the topic of some subject that has or references the schema. */
     boolean mayRead(int id, Predicate<String> mayDescribe);

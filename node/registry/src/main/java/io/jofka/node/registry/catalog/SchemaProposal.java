@@ -2,6 +2,7 @@ package io.jofka.node.registry.catalog;
 
 import com.google.protobuf.ByteString;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
@@ -134,6 +135,10 @@ public final class SchemaProposal {
     private String mergeWithConfig(String kind, String own) {
         return Attachments.merge(
                 basis.getConfigOrDefault("default" + kind, ""), own, basis.getConfigOrDefault("override" + kind, ""));
+    }
+
+    public SchemaType type() {
+        return SchemaType.valueOf(sent.getType());
     }
 
     /** Throws if it is not valid as a new version. */

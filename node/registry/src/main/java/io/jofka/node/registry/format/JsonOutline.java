@@ -27,6 +27,8 @@ public final class JsonOutline {
 
     private boolean hasBlank;
     private boolean hasNull;
+    /** Whether it is ever something other than null or an empty string. */
+    private boolean hasContent;
 
     private JsonOutline() {}
 
@@ -45,6 +47,7 @@ public final class JsonOutline {
     /** Returns the number of names in the whole outline. */
     private int add(JsonScanner json, int depth, int namesBefore) {
         int names = namesBefore;
+        hasContent |= json.peek() != '"' && json.peek() != 'n';
         if (depth > ParsedSchema.MAX_DEPTH || names > MAX_NAMES) {
             throw new JsonFault("too large", json.position());
         } else if (json.take('{')) {
@@ -62,6 +65,7 @@ public final class JsonOutline {
             json.string();
             hasString = true;
             hasBlank |= json.tokenLength() == 0;
+            hasContent |= json.tokenLength() > 0;
         } else {
             hasNull |= json.peek() == 'n';
             hasBlank |= hasNull;
@@ -98,6 +102,16 @@ public final class JsonOutline {
     public boolean lacks(String name, boolean isRow) {
         JsonOutline member = members.get(name);
         return member == null ? objects > 0 : (member.occurrences < objects || (isRow && member.hasBlank));
+    }
+
+    /**
+     * Whether some object certainly has a value for this member.
+     *
+     * @param isText whether an empty string is a value, and not an empty cell
+     */
+    public boolean gives(String name, boolean isText) {
+        JsonOutline member = members.get(name);
+        return member != null && (member.hasContent || (isText && member.hasString));
     }
 
     /** The members that some object certainly has. */

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Decides whether JSON that two versions accept is the same value in both. Single use. */
 final class ProtobufEquivalence {
@@ -50,8 +49,10 @@ final class ProtobufEquivalence {
                 return false;
             }
             if (renamed != null && renamed.presence && !before.presence) {
-                boolean isGiven = Stream.of(before.name, before.descriptor.getJsonName())
-                        .anyMatch(value.knownMembers()::containsKey);
+                boolean isText =
+                        before.type == FieldDescriptor.Type.STRING || before.type == FieldDescriptor.Type.BYTES;
+                boolean isGiven =
+                        value.gives(before.name, isText) || value.gives(before.descriptor.getJsonName(), isText);
                 givesOptionalField |= isGiven;
                 lacksOptionalField |= !isGiven;
             }

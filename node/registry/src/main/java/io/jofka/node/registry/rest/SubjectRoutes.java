@@ -2,6 +2,7 @@ package io.jofka.node.registry.rest;
 
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.catalog.Attachments;
+import io.jofka.node.registry.catalog.ImageCatalog;
 import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaParsing;
@@ -15,6 +16,7 @@ import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredSubject;
 import io.jofka.node.registry.proto.StoredVersion;
+import io.jofka.node.registry.typed.VersionWarnings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,8 +135,31 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
                 : changes.register(request, call.isImport(), rights);
         // the id from a dry run may since have gone to another schema
         RegistryState state = dryRun ? new RegistryState(FeatureTable.EMPTY) : reads.state();
-        return new SchemaViews(state, parsing, call)
+        Map<String, Object> view = new SchemaViews(state, parsing, call)
                 .version(request.subject(), reply.getVersions(0), reply.getSchema());
+        if (!dryRun && !call.isImport()) {
+            addWarnings(view, warnings(request).ofVersion(reply.getVersions(0).getNumber()));
+        }
+        return view;
+    }
+
+    private VersionWarnings warnings(SchemaRequest request) {
+        return new VersionWarnings(reads.images().current(), new ImageCatalog(reads, () -> parsing), request.subject());
+    }
+
+    private List<String> warnings(RegistryState state, SchemaRequest request, SchemaProposal proposal) {
+        return proposal.findRegistered()
+                .map(found -> warnings(request).ofVersion(found.getVersions(0).getNumber()))
+                .orElseGet(() -> warnings(request)
+                        .ofProposal(
+                                state.highestVersion(request.subject()) + 1, proposal.type(), proposal.validSchema()));
+    }
+
+    /** A response without warnings has only the members that it always had. */
+    private static void addWarnings(Map<String, Object> response, List<String> warnings) {
+        if (!warnings.isEmpty()) {
+            response.put("warnings", warnings);
+        }
     }
 
     private List<Integer> delete(RegistryCall call, int version) {
@@ -158,6 +183,7 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
     private Map<String, Object> check(RegistryCall call) {
         SchemaRequest request = RegistryBodies.schema(call);
         RegistryState state = reads.awaitLatestState();
+        Map<String, Object> result = new TreeMap<>();
         List<String> reasons;
         if (call.pathParameters().containsKey("version")) {
             Optional<StoredVersion> version = state.version(request.subject(), call.version(), false);
@@ -170,9 +196,15 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
                     request,
                     proposal -> proposal.incompatibilities(version.stream().toList()));
         } else {
-            reasons = SchemaProposal.with(state, parsing, request, SchemaProposal::incompatibilities);
+            reasons = SchemaProposal.with(state, parsing, request, proposal -> {
+                List<String> found = proposal.incompatibilities();
+                if (found.isEmpty() && call.flag("verbose")) {
+                    addWarnings(result, warnings(state, request, proposal));
+                }
+                return found;
+            });
         }
-        Map<String, Object> result = new TreeMap<>(Map.of("is_compatible", reasons.isEmpty()));
+        result.put("is_compatible", reasons.isEmpty());
         if (call.flag("verbose")) {
             result.put("messages", reasons);
         }

@@ -1,8 +1,8 @@
 package io.jofka.node.registry.typed;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.catalog.SchemasById;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
@@ -10,16 +10,10 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +22,6 @@ import java.util.stream.Stream;
  * field names and defaults of that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
  */
 final class ClassBinding {
-    private static final int MAX_DIGITS = 400;
-    private static final Pattern OFFSET = Pattern.compile("[+-](?!00:00)\\d\\d:\\d\\d");
     private static final Comparator<VersionMatch> BEST_FIRST = Comparator.<VersionMatch>comparingInt(
                     fit -> fit.match().missing().size())
             .thenComparingInt(fit -> fit.match().incompatibleFields())
@@ -49,7 +41,7 @@ final class ClassBinding {
     }
 
     /** @param versions oldest first */
-    ClassBinding(SchemaCatalog catalog, List<Version> versions, ClassFields fields) {
+    ClassBinding(SchemasById catalog, List<Version> versions, ClassFields fields) {
         this.fields = fields;
         for (Version version : versions) {
             catalog.parsed(version.id()).ifPresent(schema -> add(version, schema));
@@ -75,12 +67,11 @@ final class ClassBinding {
     }
 
     /**
-     * The class's own version, followed by later ones for values that it rejects.
+     * The class's own version, and the later ones in which its names mean the same fields; oldest first.
      *
      * @param hasMessages whether the records of a version are different kinds of messages
-     * @param isKey a key keeps its version, and so its partition; a value goes first to the versions that change it least
      */
-    List<VersionMatch> forWriting(boolean hasMessages, boolean isKey) {
+    List<VersionMatch> fromOwnVersion(boolean hasMessages) {
         Optional<String> message = hasMessages ? Optional.of(message()) : Optional.empty();
         List<VersionMatch> usable = completeMatches()
                 .filter(fit -> !fit.version().deleted()
@@ -90,89 +81,8 @@ final class ClassBinding {
                 .map(own -> usable.subList(usable.indexOf(own), usable.size()).stream()
                         .filter(later -> later.fields()
                                 .hasSameNumbers(own.fields(), fields.types().keySet()))
-                        .sorted(Comparator.comparingInt(
-                                fit -> isKey ? 0 : FieldMatch.loss(fit.fields().types(), fields.types(), hasMessages)))
                         .toList())
                 .orElse(List.of());
-    }
-
-    /** Keeps a version from changing values: Avro would store its default for a null that a mapper leaves out. */
-    FieldRules rulesForWriting(VersionMatch target, boolean isProtobuf) {
-        Map<String, String> types = target.fields().types();
-        Map<String, String> nulls = new HashMap<>();
-        Map<String, Consumer<String>> checks = new HashMap<>();
-        Map<String, String> copies = fields.aliasesIf((alias, field) -> types.containsKey(alias)
-                && FieldMatch.notNull(types.get(alias)).equals(FieldMatch.notNull(types.getOrDefault(field, ""))));
-        Map<String, String> written = new HashMap<>(fields.types());
-        copies.forEach((alias, field) -> written.put(alias, written.getOrDefault(field, SchemaFields.ANY)));
-        written.forEach((path, ofClass) -> {
-            String declared = types.get(path);
-            if (declared == null || !isInObjects(path, types)) {
-                return;
-            }
-            if (!isProtobuf && ofClass.endsWith(SchemaFields.NULLABLE) && declared.endsWith(SchemaFields.NULLABLE)) {
-                nulls.put(path, "null");
-            }
-            if (declared.startsWith("time") && ofClass.startsWith("time")) {
-                checks.put(path, json -> requireStorableTime(path, json));
-            }
-            boolean zeroesNull = isProtobuf
-                    && ofClass.endsWith(SchemaFields.NULLABLE)
-                    && declared.matches("text|bytes|int|long|float|double|boolean|enum=[^?\\[]*")
-                    && !target.fields().mapDepths().containsKey(path);
-            boolean mayRound = declared.matches("(float|double).*")
-                    && ofClass.matches(
-                            declared.startsWith("float") ? "(decimal|long|int|double).*" : "(decimal|long|int).*");
-            if (zeroesNull || mayRound) {
-                checks.put(path, json -> {
-                    if (json.equals("null")
-                            ? zeroesNull
-                            : (mayRound && isRounded(json, declared.startsWith("float")))) {
-                        throw new InvalidValue("The " + declared.replaceAll("\\W.*", "") + " field '"
-                                + Parameters.abbreviate(path) + "' cannot store " + Parameters.abbreviate(json)
-                                + " unchanged."
-                                + (json.equals("null") ? " Declare it as optional." : ""));
-                    }
-                });
-            }
-        });
-        return new FieldRules(
-                        nulls, checks, FieldRules.KEEPS_NULLS, target.fields().mapDepths())
-                .withCopies(copies);
-    }
-
-    private static void requireStorableTime(String path, String json) {
-        boolean isNumber = !json.startsWith("\"") && !json.equals("null");
-        if (isNumber || OFFSET.matcher(json).find()) {
-            throw new InvalidValue(
-                    "The time field '" + Parameters.abbreviate(path) + "' cannot store " + Parameters.abbreviate(json)
-                            + (isNumber
-                                    ? ", whose unit is unknown. Have the mapper write times as text; in Jackson, disable WRITE_DATES_AS_TIMESTAMPS."
-                                    : " with its offset. Send an Instant, or a time in UTC."));
-        }
-    }
-
-    private static boolean isRounded(String json, boolean isFloat) {
-        try {
-            String stored =
-                    isFloat ? Float.toString(Float.parseFloat(json)) : Double.toString(Double.parseDouble(json));
-            return json.length() > MAX_DIGITS || new BigDecimal(stored).compareTo(new BigDecimal(json)) != 0;
-        } catch (NumberFormatException judgedByTheFormat) {
-            return false;
-        }
-    }
-
-    /** Whether no union is above a field, so that its path tells where it is. */
-    private static boolean isInObjects(String path, Map<String, String> types) {
-        return parents(path).stream()
-                .allMatch(parent -> types.getOrDefault(parent, "").startsWith(SchemaFields.OBJECT));
-    }
-
-    private static List<String> parents(String path) {
-        return IntStream.range(0, path.length())
-                .filter(at -> path.charAt(at) == '.')
-                .mapToObj(dot -> path.substring(0, dot))
-                .toList();
     }
 
     private String message() {

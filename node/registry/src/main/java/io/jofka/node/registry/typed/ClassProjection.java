@@ -2,6 +2,7 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.catalog.SchemasById;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
@@ -135,7 +136,7 @@ final class ClassProjection {
                 .path(schema.id, fit.version());
     }
 
-    static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
+    static ParsedSchema parsed(SchemasById catalog, Version version) {
         return catalog.parsed(version.id()).orElseThrow(() -> SchemaLookup.metadataBehind("schema " + version.id()));
     }
 

@@ -3,8 +3,6 @@ package io.jofka.node.registry.typed;
 import com.google.common.base.Strings;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
-import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -12,7 +10,6 @@ import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
-import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.SchemaChoices;
 import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
@@ -23,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the keys or the values that one request posts to a topic. Not thread-safe. */
@@ -41,7 +37,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     private final boolean isTyped;
     private final Map<String, SelectionState> byMessage = new HashMap<>();
     private final Map<Integer, TopicSchema> permitted = new HashMap<>();
-    private List<Target> targets = List.of();
+    private @Nullable VersionSelection ofClass;
     private long stableSince = -1;
 
     PlainJsonEncoder(
@@ -140,127 +136,38 @@ final class PlainJsonEncoder implements RecordEncoder {
 
     @Override
     public Encoded encodeFor(ClassFields fields, ByteBuffer json, boolean coerce) {
-        InvalidValue first = null;
         try {
-            if (targets.isEmpty()) {
-                var _ = byMessage.computeIfAbsent("", this::newSelectionState);
-                int newest = lookup.catalog
-                        .latest(rule.subject())
-                        .orElseThrow(() -> SchemaLookup.metadataBehind("subject '" + rule.subject() + "'"))
-                        .id();
-                targets = targets(readable(newest), fields);
-            }
+            ofClass = ofClass == null ? classSelection(fields) : ofClass;
+            Encoded encoded = withId(ofClass.select(json, (_, candidate) -> data(json, candidate, coerce), coerce));
+            checkUnlessRetry(encoded.data(), null, true);
+            return encoded;
         } catch (InvalidValue invalid) {
             throw reportRejection(invalid);
         }
-        for (Target target : targets) {
-            try {
-                return encodeAndCheck(target.rules().apply(json), target.id(), target.message(), coerce, null);
-            } catch (InvalidValue invalid) {
-                first = target.id() == targets.getFirst().id() ? invalid : first;
-            }
-        }
-        throw reportRejection(
-                first != null
-                        ? first
-                        : new InvalidValue("All versions that have the fields of the class are deleted."));
     }
 
-    /**
-     * An absent property reads as its default, so a null is written even if the mapper leaves it out.
-     *
-     * @param omitsForbidden a class cannot leave a field out, and a JSON Schema may allow that rather than null
-     */
-    private FieldRules nullRules(int id, ClassFields fields, boolean omitsForbidden) {
-        ParsedSchema schema = readable(id).parsed();
-        Map<String, Integer> mapDepths = new HashMap<>();
-        Map<String, String> nulls = new HashMap<>();
-        fields.types()
-                .forEach((path, type) -> schema.property(path, mapDepths)
-                        .flatMap(ParsedSchema.Property::defaultJson)
-                        .filter(json -> !json.equals("null") && type.endsWith(SchemaFields.NULLABLE))
-                        .ifPresent(_ -> nulls.put(path, "null")));
-        Predicate<String> omitsNull = path -> schema.property(path, new HashMap<>())
-                .map(property -> !property.isRequired() && !property.isNullable() && !nulls.containsKey(path))
-                .orElse(fields.types().containsKey(path));
-        return new FieldRules(nulls, Map.of(), omitsForbidden ? omitsNull : FieldRules.KEEPS_NULLS, mapDepths);
+    private VersionSelection classSelection(ClassFields fields) {
+        VersionSelection plain =
+                byMessage.computeIfAbsent("", this::newSelectionState).rule();
+        Version newest = lookup.catalog
+                .latest(rule.subject())
+                .orElseThrow(() -> SchemaLookup.metadataBehind("subject '" + rule.subject() + "'"));
+        return plain.forClass(fields, readable(newest.id()).versions(), rule.version());
     }
 
-    private record Target(int id, @Nullable String message, FieldRules rules) {
-        Target(int id, @Nullable String message) {
-            this(id, message, FieldRules.NONE);
+    private Encoded withId(VersionSelection.Result chosen) {
+        if (chosen.keepsOldMeaning()) {
+            choices.setOlderSchema(chosen.id());
+            rejections.reportOldVersion(rule.topic(), chosen.id());
         }
-    }
-
-    private List<Target> targets(TopicSchema newest, ClassFields fields) {
-        ClassBinding binding =
-                new ClassBinding(lookup.catalog, fields.isKnown() ? newest.versions() : List.of(), fields);
-        if (binding.hasRecords()) {
-            return binding.forWriting(newest.type == SchemaType.PROTOBUF, rule.part() == RecordPart.KEY).stream()
-                    .map(fit -> newest.type == SchemaType.PROTOBUF
-                            ? new Target(fit.version().id(), fit.recordName(), binding.rulesForWriting(fit, true))
-                            : new Target(fit.version().id(), null, binding.rulesForWriting(fit, false)))
-                    .toList();
-        }
-        List<Integer> ids = newest.versions().stream()
-                .filter(version -> !version.deleted() && fields.allowsVersion(version.number()))
-                .map(Version::id)
-                .toList();
-        if (ids.isEmpty() && fields.version() > 0) {
-            throw ClassBinding.unknownVersion(fields);
-        }
-        boolean hasProperties = newest.type == SchemaType.JSON && fields.isKnown();
-        if (fields.version() == 0
-                && !hasProperties
-                && (rule.part() == RecordPart.VALUE || !rule.version().isAuto())) {
-            ids = List.of(DEFAULT_SCHEMA);
-        } else if (rule.part() == RecordPart.VALUE && fields.version() == 0) {
-            ids = withSameProperties(newest, ids.reversed(), fields);
-        }
-        return ids.stream()
-                .flatMap(id -> hasProperties ? jsonTargets(id, fields) : Stream.of(new Target(id, null)))
-                .toList();
-    }
-
-    /** Tries to write each value also under its aliases, then without them, since an alias may have another type. */
-    private Stream<Target> jsonTargets(int id, ClassFields fields) {
-        ParsedSchema schema = readable(id).parsed();
-        Map<String, String> copies = fields.aliasesIf(
-                (alias, _) -> schema.property(alias, new HashMap<>()).isPresent());
-        return Stream.of(copies, Map.<String, String>of())
-                .distinct()
-                .flatMap(names -> Stream.of(false, true)
-                        .map(omits -> new Target(
-                                id, null, nullRules(id, fields, omits).withCopies(names))));
-    }
-
-    /** The versions of a JSON Schema that the class may have been written for: it has no property that was added later. */
-    private List<Integer> withSameProperties(TopicSchema newest, List<Integer> newestFirst, ClassFields fields) {
-        List<String> declared = fields.types().keySet().stream()
-                .filter(path -> newest.parsed().property(path, new HashMap<>()).isPresent())
-                .toList();
-        return newestFirst.stream()
-                .takeWhile(id -> {
-                    TopicSchema older = readable(id);
-                    return older.type == SchemaType.JSON
-                            && declared.stream()
-                                    .allMatch(path -> older.parsed()
-                                            .property(path, new HashMap<>())
-                                            .isPresent());
-                })
-                .toList();
+        return new Encoded(WireFormat.withId(chosen.id(), chosen.data(), chosen.data().length), null);
     }
 
     private Encoded encodeAndCheck(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
         Encoded encoded;
         if (schemaId == DEFAULT_SCHEMA && idHeader == null) {
-            VersionSelection.Result chosen = select(json, Objects.requireNonNullElse(message, ""), coerce);
-            if (chosen.keepsOldMeaning()) {
-                choices.setOlderSchema(chosen.id());
-                rejections.reportOldVersion(rule.topic(), chosen.id());
-            }
-            encoded = new Encoded(WireFormat.withId(chosen.id(), chosen.data(), chosen.data().length), null);
+            encoded = withId(select(json, Objects.requireNonNullElse(message, ""), coerce));
         } else if (idHeader == null) {
             byte[] data = data(json, schemaId, message, coerce);
             encoded = new Encoded(WireFormat.withId(schemaId, data, data.length), null);
@@ -279,7 +186,7 @@ final class PlainJsonEncoder implements RecordEncoder {
                 .select(
                         json,
                         (rank, candidate) -> {
-                            byte[] data = data(json, candidate.id(), candidate.message(), coerce);
+                            byte[] data = data(json, candidate, coerce);
                             if (!state.noted().get(rank) && !choices.isRetry()) {
                                 state.noted().set(rank);
                                 choices.put(
@@ -293,6 +200,20 @@ final class PlainJsonEncoder implements RecordEncoder {
                             return data;
                         },
                         coerce);
+    }
+
+    /** Throws the error of the last form if the version accepts none. */
+    private byte[] data(ByteBuffer json, VersionSelection.Candidate candidate, boolean coerce) {
+        List<FieldRules> forms = candidate.forms();
+        for (int form = 0; ; form++) {
+            try {
+                return data(forms.get(form).apply(json), candidate.id(), candidate.message(), coerce);
+            } catch (InvalidValue invalid) {
+                if (form == forms.size() - 1) {
+                    throw invalid;
+                }
+            }
+        }
     }
 
     private byte[] data(ByteBuffer json, int id, @Nullable String message, boolean coerce) {

@@ -17,6 +17,7 @@ import io.jofka.node.server.Platform;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the registry to the data path. Thread-safe. */
@@ -43,18 +44,18 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
 
     /** Whether a version of this subject could change what some topic accepts. */
     public static boolean isUsedByTypedTopic(ClusterImage image, String subject) {
-        for (TopicImage topic : image.topics()) {
-            for (RecordPart part : RecordPart.values()) {
-                TopicRule rule = TopicRule.of(topic.name(), topic.configs(), part);
-                if (rule.isTyped()
+        return rulesFor(image, subject).findAny().isPresent();
+    }
+
+    /** The rules of the typed topics that may use a subject. */
+    static Stream<TopicRule> rulesFor(ClusterImage image, String subject) {
+        return image.topics().stream()
+                .flatMap(topic ->
+                        Stream.of(RecordPart.values()).map(part -> TopicRule.of(topic.name(), topic.configs(), part)))
+                .filter(rule -> rule.isTyped()
                         && (rule.hasOneSubject()
                                 ? subject.equals(rule.subject())
-                                : subject.startsWith(rule.subject()))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+                                : subject.startsWith(rule.subject())));
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.jofka.node.registry.typed;
 
-import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.catalog.SchemasById;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.registry.format.VersionPath;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.VersionPin;
@@ -13,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,12 +28,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule for the version that encodes plain JSON. A value gets the newest version that accepts it, unless an older one
- * accepts it with another meaning. A key gets the oldest, so that it keeps its bytes. Thread-safe.
+ * The one rule for the version that encodes JSON: it gets the first candidate that accepts it, unless an older one accepts it with
+ * another meaning. Values try the newest version first. Keys try the oldest first, so that they keep their bytes. The known fields of
+ * a row or a class only narrow and order the candidates. Thread-safe.
  */
 final class VersionSelection {
-    /** @param message a full name, or the one that the request has given; null if there is no choice */
-    record Candidate(int id, @Nullable String message) {}
+    /**
+     * @param message a full name, or the one that the request has given; null if there is no choice
+     * @param forms in which the JSON is offered to the version, in turn
+     */
+    record Candidate(int id, @Nullable String message, List<FieldRules> forms) {
+        Candidate(int id, @Nullable String message) {
+            this(id, message, List.of(FieldRules.NONE));
+        }
+    }
 
     /** @param keepsOldMeaning whether a newer version would have accepted the value with another meaning */
     record Result(int id, byte[] data, boolean keepsOldMeaning) {}
@@ -43,8 +54,11 @@ final class VersionSelection {
 
     private static final BitSet NONE = new BitSet();
 
-    private final SchemaCatalog catalog;
+    private final SchemasById catalog;
     private final RecordPart part;
+
+    /** Whether the candidates begin with the version of a class, which says what its fields mean. */
+    private final boolean beginsWithClass;
 
     /** The preferred one first. */
     private final List<Candidate> candidates;
@@ -57,7 +71,17 @@ final class VersionSelection {
     /** All versions of the subject, also deleted ones; oldest first. */
     private final List<Version> history;
 
-    VersionSelection(SchemaCatalog catalog, RecordPart part, List<Candidate> candidates, List<Version> versions) {
+    VersionSelection(SchemasById catalog, RecordPart part, List<Candidate> candidates, List<Version> versions) {
+        this(catalog, part, candidates, versions, false);
+    }
+
+    private VersionSelection(
+            SchemasById catalog,
+            RecordPart part,
+            List<Candidate> candidates,
+            List<Version> versions,
+            boolean beginsWithClass) {
+        this.beginsWithClass = beginsWithClass;
         this.catalog = catalog;
         this.part = part;
         this.candidates = candidates;
@@ -78,7 +102,7 @@ final class VersionSelection {
 
     /** Empty if no version is usable. A message that was the first of any version stays a default. */
     static Optional<VersionSelection> of(
-            SchemaCatalog catalog, RecordPart part, List<Version> versions, VersionPin pin, @Nullable String message) {
+            SchemasById catalog, RecordPart part, List<Version> versions, VersionPin pin, @Nullable String message) {
         Set<Version> usable = Set.copyOf(usable(versions, pin));
         Set<String> defaults = new LinkedHashSet<>();
         List<Candidate> oldestFirst = new ArrayList<>();
@@ -111,13 +135,92 @@ final class VersionSelection {
                         catalog, part, List.copyOf(part == RecordPart.KEY ? current : current.reversed()), versions));
     }
 
+    /**
+     * The selection for the JSON of a client's class, or for its text if the fields are unknown.
+     *
+     * @param versions those in the language of the newest; oldest first
+     * @param pin of the topic, which applies unless the class or its fields name a version
+     */
+    VersionSelection forClass(ClassFields fields, List<Version> versions, VersionPin pin) {
+        ClassBinding binding = new ClassBinding(catalog, fields.isKnown() ? versions : List.of(), fields);
+        SchemaType type = catalog.type(versions.getLast().id()).orElse(SchemaType.AVRO);
+        boolean hasProperties = type == SchemaType.JSON && fields.isKnown();
+        List<Candidate> narrowed;
+        if (binding.hasRecords()) {
+            narrowed = fromVersionOfClass(binding, fields, type == SchemaType.PROTOBUF);
+        } else if (hasProperties || fields.version() > 0 || (part == RecordPart.KEY && pin.isAuto())) {
+            narrowed = usable(versions, new VersionPin(fields.version())).stream()
+                    .map(version -> hasProperties
+                            ? new Candidate(
+                                    version.id(),
+                                    null,
+                                    ClassForms.ofJsonSchema(ClassProjection.parsed(catalog, version), fields))
+                            : new Candidate(version.id(), null))
+                    .toList();
+            if (narrowed.isEmpty()) {
+                throw ClassBinding.unknownVersion(fields);
+            }
+            narrowed = part == RecordPart.KEY ? narrowed : declaringAsFirst(narrowed.reversed(), fields);
+        } else {
+            return this;
+        }
+        return new VersionSelection(catalog, part, narrowed, history, binding.hasRecords());
+    }
+
+    /** A key keeps this order, and so its partition. For a value, the versions that could round it or turn null into zero come last. */
+    private List<Candidate> fromVersionOfClass(ClassBinding binding, ClassFields fields, boolean isProtobuf) {
+        List<Candidate> found = binding.fromOwnVersion(isProtobuf).stream()
+                .sorted(Comparator.comparingInt(fit -> part == RecordPart.KEY
+                        ? 0
+                        : FieldMatch.loss(fit.fields().types(), fields.types(), isProtobuf)))
+                .map(fit -> new Candidate(
+                        fit.version().id(),
+                        isProtobuf ? fit.recordName() : null,
+                        List.of(ClassForms.ofRecord(fit, fields, isProtobuf))))
+                .toList();
+        if (found.isEmpty()) {
+            throw new InvalidValue("All versions that have the fields of the class are deleted.");
+        }
+        return found;
+    }
+
+    /** An open JSON Schema accepts any value for a property that it lacks, so a class skips the versions from before its properties. */
+    private List<Candidate> declaringAsFirst(List<Candidate> newestFirst, ClassFields fields) {
+        List<String> declared = fields.types().keySet().stream()
+                .filter(path -> declares(newestFirst.getFirst(), path))
+                .toList();
+        return newestFirst.stream()
+                .takeWhile(candidate -> declared.stream().allMatch(path -> declares(candidate, path)))
+                .toList();
+    }
+
+    private boolean declares(Candidate candidate, String path) {
+        return catalog.parsed(candidate.id())
+                .flatMap(schema -> schema.property(path, new HashMap<>()))
+                .isPresent();
+    }
+
     List<Candidate> candidates() {
         return candidates;
     }
 
-    /** Throws the error of the newest version if none accepts the JSON. */
+    /** The oldest schema that keeps some values from the newest version, because that one would give them another meaning. */
+    Optional<Integer> keeperOfOldMeaning() {
+        int newest = candidates.getFirst().id();
+        int keeper = -1;
+        // the newest version is a candidate once for each default message, of which one may have kept its meaning
+        for (int rank = 0; rank < candidates.size() && candidates.get(rank).id() == newest; rank++) {
+            keeper = conflicts.computeIfAbsent(rank, this::findConflicts).length() - 1;
+            if (keeper < 0 || candidates.get(keeper).id() == newest) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(candidates.get(keeper).id());
+    }
+
+    /** If no candidate accepts the JSON, throws the error of the class's version, or else of the newest. */
     Result select(ByteBuffer json, Encoder encoder, boolean coerce) {
-        int newest = (part == RecordPart.KEY ? candidates.getLast() : candidates.getFirst()).id();
+        int newest = (part == RecordPart.KEY && !beginsWithClass ? candidates.getLast() : candidates.getFirst()).id();
         BitSet skipped = coerce ? lackingColumns(json) : NONE;
         InvalidValue reported = null;
         boolean keepsOldMeaning = false;
@@ -129,6 +232,7 @@ final class VersionSelection {
             try {
                 byte[] data = encoder.encode(rank, candidate);
                 if (part == RecordPart.KEY
+                        || beginsWithClass
                         || rank == candidates.size() - 1
                         || !changesMeaning(rank, json, data, encoder, coerce, skipped)) {
                     return new Result(candidate.id(), data, keepsOldMeaning && candidate.id() != newest);
@@ -141,12 +245,13 @@ final class VersionSelection {
         throw Objects.requireNonNull(reported);
     }
 
-    /** A JSON Schema stores JSON, so the data itself shows whether cells were converted differently. */
+    /** A JSON Schema stores JSON, so the data itself shows which fields are left out, and whether cells were converted differently. */
     private boolean changesMeaning(
             int rank, ByteBuffer json, byte[] data, Encoder encoder, boolean coerce, BitSet skipped) {
         boolean comparesData = coerce && isJson(rank);
         BitSet others = conflicts.computeIfAbsent(rank, this::findConflicts);
-        JsonOutline value = others.isEmpty() ? JsonOutline.ANY : JsonOutline.of(json);
+        JsonOutline value =
+                others.isEmpty() ? JsonOutline.ANY : JsonOutline.of(isJson(rank) ? ByteBuffer.wrap(data) : json);
         for (int older = candidates.size() - 1; older > rank; older--) {
             boolean isConflict = others.get(older) && isConflict(candidates.get(older), candidates.get(rank), value);
             try {
@@ -161,7 +266,7 @@ final class VersionSelection {
             }
         }
         if (!others.isEmpty()) {
-            requireSameDefaults(rank, value, coerce);
+            requireSameDefaults(rank, value, coerce && !comparesData);
         }
         return false;
     }
@@ -205,8 +310,8 @@ final class VersionSelection {
                 .ifPresent(field -> {
                     throw new InvalidValue(
                             "Only a newer version accepts this value, and it has another default for '" + field
-                                    + "' than similar values get. Name one version, with valueVersion=latest or valueSchemaId="
-                                    + newer.id() + ", or give the field.");
+                                    + "' than similar values get. Name one version, with valueVersion=latest, valueSchemaId="
+                                    + newer.id() + " or the SDK's withSchemaVersion, or give the field.");
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.jofka.node.registry.typed;
 
-import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.catalog.SchemasById;
 import io.jofka.node.registry.format.VersionPath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param versions oldest first
  */
-record VersionTree(SchemaCatalog catalog, List<Version> versions) {
+record VersionTree(SchemasById catalog, List<Version> versions) {
     /** A schema may have been registered several times. This is the path from the occurrence that is nearest to the reader. */
     VersionPath path(int writerId, Version reader) {
         List<Version> route = versions.stream()
