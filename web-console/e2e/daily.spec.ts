@@ -31,7 +31,10 @@ test('rewind one partition by an hour', async ({ page, request }) => {
   await page.getByRole('combobox', { name: 'Reset to' }).selectOption('A time ago');
   await page.getByRole('combobox', { name: 'Partitions' }).selectOption('Partition 1');
   await expect(page.getByText('1 record will be read again.')).toBeVisible();
+  await expect(button(page, 'Reset')).toBeInViewport({ ratio: 1 });
+  const reset = page.waitForRequest(`**/groups/${shop.group}/offsets`);
   await button(page, 'Reset').click();
+  expect((await reset).postDataJSON().allowSkip).toBe(false);
   await expect(page.getByRole('dialog')).toBeHidden();
   expect(
     (await get(request, `groups/${shop.group}/offsets`)).items.map(({ offset }: { offset: number }) => offset),
@@ -55,9 +58,20 @@ test('long names can be told apart, and several words filter them', async ({ pag
   await expect(page.getByRole('link', { name: '1 queue' })).toBeVisible();
 });
 
+test('the records have most of the page, and dead letters show their error', async ({ page }) => {
+  await open(page, `/topics/${shop.deadLetters}/messages`);
+  const rows = page.getByRole('row', { name: /failed-/ });
+  await expect(rows.first()).toContainText('total must be positive');
+  await expect(page.getByText('Retention 7 days')).toBeVisible();
+  expect((await rows.first().boundingBox())?.y).toBeLessThan(260);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(rows.nth(7)).toBeInViewport({ ratio: 1 });
+});
+
 test('binary keys and values are told apart, and their decoder is remembered', async ({ page, request }) => {
   await open(page, `/topics/${shop.counters}/messages`);
   await expect(page.getByRole('cell', { name: '0x0000000000000007' })).toBeVisible();
+  await button(page, 'View').click();
   await page.getByLabel('Decoder of keys').selectOption('Int64');
   await page.getByLabel('Decoder of values').selectOption('Int64');
   await page.reload();
@@ -87,6 +101,9 @@ test('binary keys and values are told apart, and their decoder is remembered', a
 test('find orders, show their fields as columns, and step through them', async ({ page }) => {
   await open(page, `/topics/${shop.orders}/messages?text=k%C3%B6ln`);
   await expect(page.getByText('24 records, no older records')).toBeVisible();
+  const match = page.locator('.records mark').first();
+  await expect(match).toHaveText('Köln');
+  await expect(match).toBeInViewport({ ratio: 1 });
   await button(page, 'Columns').click();
   await page.getByLabel('data.payload.customer.city').check();
   await page.getByLabel('data.payload.orderId').check();
@@ -105,7 +122,8 @@ test('find orders, show their fields as columns, and step through them', async (
 
   const time = page.getByRole('table').locator('time').first();
   const inUtc = Date.parse(`${(await time.getAttribute('title'))?.replace(' UTC', 'Z')}`);
-  await button(page, 'Local time').click();
+  await button(page, 'View').click();
+  await page.getByLabel('Time zone').selectOption('Local time');
   await expect(time).toHaveAttribute(
     'title',
     `${new Date(inUtc + 5.5 * 3_600_000).toISOString().slice(0, 23).replace('T', ' ')} local`,
@@ -173,7 +191,6 @@ test('typed keys and carriage returns stay, and dead letters are read by their s
     await request.post(`${url()}/api/v1/topics/lab-results/records/copy`, { data: { target: 'lab-results.dlq' } }),
   ).toBeOK();
   await open(page, '/topics/lab-results.dlq/messages');
-
   await expect(page.getByRole('cell', { name: '"q"', exact: true })).toHaveCount(2);
 });
 
@@ -237,6 +254,16 @@ test('a reset applies the time of its preview, and deleted records are named', a
   const reset = page.waitForResponse('**/groups/auditors/offsets');
   await button(page, 'Reset').click();
   expect((await reset).request().postData()).toBe(planned);
+  expect((await reset).request().postDataJSON().allowSkip).toBe(true);
+  await expect(
+    await request.patch(`${api}/groups/auditors/offsets`, { data: { to: 'earliest', topics: [shop.orders] } }),
+  ).toBeOK();
+  await button(page, 'Delete offsets… of audits').click();
+  await expect(page.getByText('1 committed offset will be deleted')).toBeVisible();
+  await page.getByLabel('Type auditors to confirm').fill('auditors');
+  await button(page, 'Delete offsets').click();
+  await expect(page.getByRole('table', { name: 'Lag in audits' })).toBeHidden();
+  await expect(page.getByRole('table', { name: `Lag in ${shop.orders}` })).toBeVisible();
   await expect(await request.delete(`${api}/groups/auditors`)).toBeOK();
 });
 
@@ -252,12 +279,18 @@ test('a search is not complete while records wait for a transaction', async ({ p
 
 test('a shorter retention and emptying say how many records go', async ({ page, request }) => {
   const { configs } = await get(request, `topics/${shop.orders}`);
+  const rewind = (group: string, to: string) =>
+    request.patch(`${url()}/api/v1/groups/${group}/offsets`, { data: { to, topics: [shop.orders], allowSkip: true } });
+  await expect(await rewind(shop.group, 'earliest')).toBeOK();
+  await expect(await rewind('recent-reader', '-3h')).toBeOK();
   await open(page, `/topics/${shop.orders}/configuration?q=retention`);
   await expect(page.getByRole('row', { name: /^retention\.ms.* 7 days/ })).toBeVisible();
   await button(page, 'Edit retention.ms').click();
   await page.getByLabel('Value', { exact: true }).fill('1');
   await expect(page.getByText(/Up to 48 of \d+ records will be deleted/)).toBeVisible();
   await expect(page.getByText(`Group ${shop.group} has not read`)).toBeVisible();
+  await expect(page.getByText('Group recent-reader')).toBeHidden();
+  await expect(await request.delete(`${url()}/api/v1/groups/recent-reader`)).toBeOK();
   await expect(button(page, 'Save')).toBeDisabled();
   await page.getByLabel('Value', { exact: true }).fill('3');
   await expect(page.getByText('From 7 days to 3 days. No stored record expires now.')).toBeVisible();

@@ -25,7 +25,7 @@ test('create a topic, produce a record, follow the live tail and read the record
   await expect(page.getByRole('region', { name: 'value' })).toContainText('"total": 12.50');
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: 'Live', exact: true }).click();
+  await page.getByLabel('Start position').selectOption('Live');
   await expect(page.getByText('Following')).toBeVisible();
   await produce(
     request,
@@ -38,7 +38,7 @@ test('create a topic, produce a record, follow the live tail and read the record
   await expect(page.getByText('1 new')).toBeVisible();
   await expect(page.getByText('while paused')).toBeHidden();
 
-  await page.getByRole('button', { name: 'Oldest' }).click();
+  await page.getByLabel('Start position').selectOption('Oldest');
   await page.getByRole('searchbox', { name: 'Contains' }).fill('tail 4');
   await page.keyboard.press('Enter');
   await expect(page.getByText('11 records, end of log')).toBeVisible();
@@ -79,7 +79,7 @@ test('the live tail continues after a node that was starting rejected it', async
     return rejected ? route.fulfill({ status: 503, headers: { 'Retry-After': '1' } }) : route.continue();
   });
   await open(page, `/topics/${topic}/messages`);
-  await page.getByRole('button', { name: 'Live', exact: true }).click();
+  await page.getByLabel('Start position').selectOption('Live');
   await expect(page.getByText('Following')).toBeVisible();
   expect(streams).toBeGreaterThan(1);
   await produce(request, topic, [{ value: 'after the start' }]);
@@ -165,7 +165,7 @@ test('a browser connected to another node shows the changes', async ({ page, bro
   await page.getByLabel('Name', { exact: true }).fill(topic);
   await page.getByRole('button', { name: 'Create', exact: true }).click();
   await other.getByRole('link', { name: topic }).click();
-  await other.getByRole('button', { name: 'Live', exact: true }).click();
+  await other.getByLabel('Start position').selectOption('Live');
   await expect(other.getByText('Following')).toBeVisible();
 
   await page.getByRole('link', { name: 'Produce' }).click();

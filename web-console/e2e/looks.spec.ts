@@ -23,6 +23,7 @@ const screens: [name: string, path: string][] = [
   ['readers', '/topics/demo/groups'],
   ['envelopes', `/topics/${shop.orders}/messages?record=1:47`],
   ['dead-letter', `/topics/${shop.deadLetters}/messages?record=0:3`],
+  ['found', `/topics/${shop.orders}/messages?text=köln`],
   ['binary', `/topics/${shop.counters}/messages`],
   ['settings', `/topics/${topic}/settings`],
   ['missing-topic', '/topics/not-there/messages'],

@@ -32,10 +32,10 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
     delayMs: at < 5 ? 600_000 : undefined,
   }));
   await produce(request, queue, mails);
-  const acks = (await receive(request, 3)).map(({ receipt }) => ({
+  const acks = (await receive(request, 3)).map(({ receipt }, at) => ({
     receipt,
     action: 'reject',
-    reason: '550 <b>no such mailbox</b>',
+    reason: `550 <b>no such mailbox</b>${at === 0 ? ', moved' : ''}`,
   }));
   await request.post(`${address()}/acknowledge`, { data: { acks } });
   await receive(request, 8);
@@ -47,6 +47,29 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
     '3 dead',
   ]);
   await look(page, 'queue-dead');
+
+  const filter = async (name: string, text: string) => {
+    await page.getByRole('searchbox', { name }).fill(text);
+    await page.keyboard.press('Enter');
+  };
+  const preview = async (name: string, text: string) => {
+    await page.getByRole('button', { name }).click();
+    await expect(page.getByText(text)).toBeVisible();
+    await page.keyboard.press('Escape');
+  };
+  await filter('Only this failure', 'MOVED');
+  await expect(page.getByRole('cell', { name: '550' })).toHaveCount(1);
+  await preview('Redrive all matching…', 'Workers get 1 record again.');
+  await filter('Only this failure', '');
+  await filter('Contains', 'USER-6@');
+  await expect(page.getByText('Found 1 in 3 records.')).toBeVisible();
+  await filter('Contains', '');
+  await expect(page.getByRole('cell', { name: '550' })).toHaveCount(3);
+  await page.getByLabel('Select all listed records').check();
+  await page.getByLabel(`Select record ${queue}:0:6`).uncheck();
+  await preview('Discard 2 selected…', 'The queue forgets 2 records.');
+  await page.getByLabel('Select all listed records').check();
+  await page.getByLabel('Select all listed records').uncheck();
 
   await page.getByRole('button', { name: 'Redrive all…' }).click();
   await expect(page.getByText('Workers get 3 records again.')).toBeVisible();

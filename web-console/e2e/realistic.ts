@@ -91,6 +91,7 @@ export async function createShop(request: APIRequestContext) {
   ).toBeOK();
   const headers = [
     { name: 'kafka_dlt-original-topic', value: shop.orders },
+    { name: 'kafka_dlt-exception-message', value: 'total must be positive' },
     { name: 'kafka_dlt-original-offset', valueBase64: int64(200n) },
     { name: 'kafka_dlt-exception-stacktrace', value: stackTrace },
   ];

@@ -39,6 +39,9 @@ test('register a schema, correct a refused change, compare the versions and dele
   await open(page, '/schemas');
   await button(page, 'Register schema').click();
   await page.getByLabel('Subject', { exact: true }).fill(subject);
+  await editor.fill('{\n"type": "record"\n"name": "Order"}');
+  await expect(page.getByText('Line 3: Expected a comma or }.')).toBeVisible();
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('"name"');
   await editor.fill(order());
   await button(page, 'Register').click();
 
@@ -155,4 +158,16 @@ test('stop and continue a search, and see why an expression fails', async ({ pag
     await expect(page.getByText('6 records, end of time range')).toBeVisible();
     await expect(page.getByRole('button', { name: /^Record/ })).toContainText(['15', '14', '13', '12', '11', '10']);
   }
+});
+
+test('a filter on a renamed field reads old records as the newest version', async ({ page, request }) => {
+  const topic = await typedTopic(request);
+  await produce(request, topic, [{ value: { id: 7, total: 1 } }]);
+  const schema = order().replace('"name": "id"', '"name": "number", "aliases": ["id"]');
+  await expect(await request.post(`${url()}/subjects/${topic}-value/versions`, { data: { schema } })).toBeOK();
+  await open(page, `/topics/${topic}/messages?where=value.number==7`);
+  await expect(page.getByText('1 record not searched')).toBeVisible();
+  await page.getByRole('link', { name: 'Read all records as version 2' }).click();
+  await expect(page.getByText('Search complete')).toBeVisible();
+  await expect(page.getByRole('cell', { name: /^version 1.*"number":7/ })).toBeVisible();
 });

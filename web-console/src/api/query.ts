@@ -5,6 +5,8 @@ interface QueryOptions {
   /** Refetch interval while the page is visible. Defaults to 5 s. */
   everyMs?: number | false;
   enabled?: boolean;
+  /** How long a component that appears uses earlier data without asking again. */
+  staleMs?: number;
   /** Keep the previous data while the key changes, for example while the user edits a filter. */
   keep?: boolean;
 }
@@ -15,6 +17,7 @@ export function useApiQuery<T>(key: QueryKey, call: Call<T>, options: QueryOptio
     queryKey: key,
     queryFn: () => run(call),
     refetchInterval: options.everyMs ?? 5_000,
+    ...(options.staleMs && { staleTime: options.staleMs }),
     enabled: options.enabled ?? true,
     placeholderData: options.keep ? keepPreviousData : undefined,
   });

@@ -57,6 +57,7 @@ const messages = createRoute({
     'header',
     'pointer',
     'equals',
+    'readerVersion',
     'record',
     'produce',
     'file',
@@ -116,7 +117,7 @@ const groups = createRoute({
 const group = createRoute({
   getParentRoute: () => root,
   path: '/groups/$group',
-  validateSearch: stringParams('reset'),
+  validateSearch: stringParams('reset', 'sort'),
   component: lazyRouteComponent(() => import('../groups/GroupScreen'), 'GroupScreen'),
 });
 

@@ -4,6 +4,7 @@ import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 import { AmountInput } from './AmountInput';
+import { descriptionOf } from './sections';
 import { amountOf, formatConfigValue, storedValue, unitsOf } from './units';
 
 type Effect = Schema['RetentionEffect'];
@@ -16,8 +17,8 @@ interface ConfigDialogProps {
   confirm: string;
   /** Values are strings, which keeps all digits. null restores the default. */
   call: (body: { configs: Record<string, string | null> }, dryRun?: true) => Call<Schema['ConfigPage']>;
-  /** Shown with a change that deletes records. */
-  warning?: ReactNode;
+  /** Shown with a new value that deletes records. */
+  warning?: (value?: string) => ReactNode;
   close: () => void;
   children?: ReactNode;
 }
@@ -36,6 +37,7 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
   const [amount, setAmount] = useState(units ? amountOf(units, entry.value) : { number: entry.value, unit: '' });
   const [resets, setResets] = useState(false);
   const value = resets && entry.source === source ? null : units ? storedValue(units, amount) : amount.number;
+  const { purpose, valid } = descriptionOf(entry);
   const setText = (number: string) => setAmount({ ...amount, number });
   const shown = (text = '') => formatConfigValue(entry.name, text) || 'empty';
   return (
@@ -53,11 +55,14 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
             effect={effect}
             change={value === entry.value ? '' : `From ${shown(entry.value)} to ${shown(value ?? entry.defaultValue)}.`}
           />
-          {deletes(effect) && warning}
+          {deletes(effect) && warning?.(value ?? entry.defaultValue)}
         </>
       )}
     >
-      <p>{entry.documentation}</p>
+      <p>
+        {purpose}
+        {valid && <span className="quiet"> Allowed values: {valid}</span>}
+      </p>
       {value !== null &&
         (units ? (
           <AmountInput label="Value" units={units} amount={amount} change={setAmount} />
@@ -95,6 +100,12 @@ function Plan({ effect, change }: { effect?: Effect; change: string }) {
           Up to {groupDigits(expiredRecords)} of {plural(records, 'record')}
           {topics > 1 && ` in ${plural(topics, 'topic')}`} will be deleted.
         </strong>
+      )}
+      {expiredRecords > 0 && (
+        <span>
+          Only whole segments are deleted, so a record stays until the newest one in its segment expires. A shorter{' '}
+          <code>segment.ms</code> makes that sooner.
+        </span>
       )}
       {compactedRecords > 0 && (
         <strong>Of {plural(compactedRecords, 'record')}, only the newest for each key will stay.</strong>

@@ -2,6 +2,7 @@ import type { Schema } from '../api/client';
 import { type Right, useMissingRight } from '../api/right';
 import { EmptyState } from '../ui/AsyncContent';
 import { matches } from '../ui/filter';
+import { descriptionOf, sectionsOf } from './sections';
 import { formatConfigValue } from './units';
 
 type Entry = Schema['ConfigEntry'];
@@ -21,15 +22,10 @@ const who: Record<string, string> = {
   cluster: 'all nodes',
 };
 
-/** Whether this is one of the most commonly used configurations. */
-const isCommon = ({ name }: Entry) => /^(log\.)?(retention\.(ms|bytes)|cleanup\.policy)$/.test(name);
-
-/** Lists configurations with their description and source. Changed and common ones come first. */
+/** Lists configurations in sections, with their description and source. */
 export function ConfigTable({ items, filter = '', needs, edit }: ConfigTableProps) {
   const missing = useMissingRight(needs);
-  const rows = items
-    .filter(({ name, documentation }) => matches(`${name} ${documentation}`, filter))
-    .sort((a, b) => Number(a.isDefault) - Number(b.isDefault) || Number(isCommon(b)) - Number(isCommon(a)));
+  const rows = items.filter(({ name, documentation }) => matches(`${name} ${documentation}`, filter));
   if (rows.length === 0) {
     return <EmptyState title={filter ? `No configurations match “${filter}”` : 'No configurations'} />;
   }
@@ -48,36 +44,43 @@ export function ConfigTable({ items, filter = '', needs, edit }: ConfigTableProp
             )}
           </tr>
         </thead>
-        <tbody>
-          {rows.map((entry) => (
-            <tr key={entry.name}>
-              <td>
-                <code>{entry.name}</code>
-                <small>{entry.documentation}</small>
-              </td>
-              <td className="mono" title={entry.value}>
-                {entry.isDefault ? (
-                  formatConfigValue(entry.name, entry.value)
-                ) : (
-                  <strong>{formatConfigValue(entry.name, entry.value)}</strong>
-                )}
-                {!entry.isDefault && entry.defaultValue !== undefined && (
-                  <small>default: {formatConfigValue(entry.name, entry.defaultValue) || 'empty'}</small>
-                )}
-              </td>
-              <td className="quiet">{who[entry.source] ?? entry.source}</td>
-              {!missing && (
-                <td className="number">
-                  {!entry.readOnly && (
-                    <button type="button" className="text" onClick={() => edit(entry)}>
-                      Edit <span className="hidden-text">{entry.name}</span>
-                    </button>
+        {sectionsOf(rows).map(([title, entries]) => (
+          <tbody key={title}>
+            <tr className="group">
+              <th colSpan={missing ? 3 : 4} scope="rowgroup">
+                {title}
+              </th>
+            </tr>
+            {entries.map((entry) => (
+              <tr key={entry.name}>
+                <td>
+                  <code>{entry.name}</code>
+                  <small>{descriptionOf(entry).purpose}</small>
+                </td>
+                <td className="mono" title={entry.value}>
+                  {entry.isDefault ? (
+                    formatConfigValue(entry.name, entry.value)
+                  ) : (
+                    <strong>{formatConfigValue(entry.name, entry.value)}</strong>
+                  )}
+                  {!entry.isDefault && entry.defaultValue !== undefined && (
+                    <small>default: {formatConfigValue(entry.name, entry.defaultValue) || 'empty'}</small>
                   )}
                 </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
+                <td className="quiet">{who[entry.source] ?? entry.source}</td>
+                {!missing && (
+                  <td className="number">
+                    {!entry.readOnly && (
+                      <button type="button" className="text" onClick={() => edit(entry)}>
+                        Edit <span className="hidden-text">{entry.name}</span>
+                      </button>
+                    )}
+                  </td>
+                )}
+              </tr>
+            ))}
+          </tbody>
+        ))}
       </table>
     </div>
   );

@@ -1,4 +1,4 @@
-import { getRouteApi, useNavigate } from '@tanstack/react-router';
+import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
@@ -12,12 +12,13 @@ import { GroupState } from './groupColumns';
 import { LagPanel } from './LagPanel';
 import { deletedUnread, lagCause } from './lagCause';
 import { ResetDialog } from './ResetDialog';
+import { useBlockers } from './useBlockers';
 
 const route = getRouteApi('/groups/$group');
 
 export function GroupScreen() {
   const { group } = route.useParams();
-  const { reset } = route.useSearch();
+  const { reset, sort } = route.useSearch();
   const navigate = useNavigate();
   const [deleting, setDeleting] = useState(false);
   const params = { path: { group } };
@@ -30,13 +31,15 @@ export function GroupScreen() {
   const joined = useApiQuery(['group', group, 'members'], members, { everyMs: 2_000 });
   const behind = useApiQuery(['group', group, 'lag'], lag, { everyMs: 2_000 });
   const past = useApiQuery(['group', group, 'lag', 'history'], history);
-  const cause = behind.data && described.data && lagCause(behind.data, described.data.members ?? 0);
+  const blockers = useBlockers(behind.data);
+  const transaction = blockers[0]?.transaction;
+  const cause = behind.data && described.data && lagCause(behind.data, described.data.members ?? 0, blockers);
   const deleted = behind.data ? deletedUnread(behind.data) : 0;
   const setReset = (open: boolean) =>
     void navigate({
       to: '/groups/$group',
       params: { group },
-      search: { reset: open ? 'yes' : undefined },
+      search: { sort, reset: open ? 'yes' : undefined },
       replace: true,
     });
   return (
@@ -70,7 +73,16 @@ export function GroupScreen() {
                 The group has missed {plural(deleted, 'record')} that its topics have deleted.
               </div>
             )}
-            {cause && <div className="notice leader">{cause}</div>}
+            {cause && (
+              <div className="notice leader">
+                {cause}
+                {transaction && (
+                  <Link to="/transactions/$transaction" params={{ transaction }}>
+                    Show the transaction
+                  </Link>
+                )}
+              </div>
+            )}
             <section className="panel" aria-label="Partition assignment">
               <header>
                 <h2>Partition assignment</h2>

@@ -5,6 +5,7 @@ import { durationUnits, storedValue } from '../config/units';
 import { fromInput, toInput, useZone } from '../ui/zone';
 import { EmptyState } from '../ui/AsyncContent';
 import { Field, Input, Select } from '../ui/Field';
+import { LongName } from '../ui/LongName';
 import { groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
@@ -61,10 +62,11 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
       // Confirm resets that skip records unexpectedly: a time after the group's position, or a forgotten minus sign.
       isDestructive={({ moves }) => strategy !== 'latest' && moves.some(({ skipped = 0 }) => skipped > 0)}
       close={close}
-      call={(dryRun) => (fetch) =>
+      call={(dryRun, isConfirmed) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {
           params: { path: { group }, query: { dryRun: dryRun || undefined } },
-          body,
+          // The preview counts what would be skipped. The reset itself skips only what the user has agreed to.
+          body: { ...body, allowSkip: dryRun || strategy === 'latest' || isConfirmed },
           fetch,
         })
       }
@@ -117,6 +119,7 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
   if (moves.length === 0) {
     return <EmptyState title="Nothing to reset">The group has no committed offsets here.</EmptyState>;
   }
+  const hasTopics = moves.some(({ topic }) => topic !== moves[0]?.topic);
   const sum = (part: 'skipped' | 'repeated') => moves.reduce((all, move) => all + (move[part] ?? 0), 0);
   return (
     <>
@@ -128,6 +131,7 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
         <table className="grid">
           <thead>
             <tr>
+              {hasTopics && <th>Topic</th>}
               <th>Partition</th>
               <th className="number">From</th>
               <th className="number">To</th>
@@ -136,11 +140,10 @@ function Plan({ moves }: { moves: Schema['OffsetMove'][] }) {
             </tr>
           </thead>
           <tbody>
-            {moves.map(({ topic, partition, from, to, repeated = 0, skipped = 0 }) => (
+            {moves.map(({ topic, partition, from, to, repeated = 0, skipped = 0 }, at) => (
               <tr key={`${topic} ${partition}`}>
-                <td>
-                  {topic} {partition}
-                </td>
+                {hasTopics && <td className="short">{topic !== moves[at - 1]?.topic && <LongName name={topic} />}</td>}
+                <td>{partition}</td>
                 <td className="number">{from === undefined ? 'none' : groupDigits(from)}</td>
                 <td className="number">{groupDigits(to)}</td>
                 <td className="number">{groupDigits(repeated)}</td>

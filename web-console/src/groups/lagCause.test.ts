@@ -23,3 +23,12 @@ test('missing members, one partition and many partitions are told apart', () => 
   expect(lagCause(lag(0, 600), 1)).toContain('Only partition 1 of orders');
   expect(lagCause(lag(600, 600, 0), 1)).toContain('2 partitions of 3 are behind');
 });
+
+test('an open transaction is named instead of the member', () => {
+  const blocker = { topic: 'orders', partition: 1, transaction: 'billing-1' };
+  expect(lagCause(lag(0, 600), 1, [blocker])).toContain(
+    'partition 1 of orders, the group waits for the open transaction billing-1',
+  );
+  expect(lagCause(lag(600, 600), 1, [blocker])).toContain('1 of the 2 partitions');
+  expect(lagCause(lag(600, 600), 0, [blocker])).toContain('start its consumers');
+});

@@ -4,14 +4,35 @@ import { duration, plural } from '../ui/numbers';
 /** A group whose oldest unread record is this old is behind. */
 export const BEHIND_SECONDS = 60;
 
+/** A partition in which the group has read all that an open transaction lets it read. */
+export interface Blocker {
+  topic: string;
+  partition: number;
+  /** Absent if the user may not see it. */
+  transaction?: string;
+}
+
 /** Returns the likely cause of a group's lag. Undefined if the group is not behind. */
-export function lagCause({ partitions, lagSeconds }: Schema['GroupLag'], members: number): string | undefined {
+export function lagCause(
+  { partitions, lagSeconds }: Schema['GroupLag'],
+  members: number,
+  blockers: Blocker[] = [],
+): string | undefined {
   const behind = partitions.filter((each) => (each.lagSeconds ?? 0) >= BEHIND_SECONDS);
   const [first] = behind;
   if (!first) {
     return undefined;
   }
   const age = `The oldest unread record is ${duration(lagSeconds * 1000)} old.`;
+  const [blocker] = blockers;
+  if (blocker && (members > 0 || blockers.length >= behind.length)) {
+    const name = blocker.transaction ? `the open transaction ${blocker.transaction}` : 'an open transaction';
+    const others =
+      behind.length > 1
+        ? ` Open transactions hold back ${blockers.length} of the ${behind.length} partitions that are behind.`
+        : '';
+    return `${age} In partition ${blocker.partition} of ${blocker.topic}, the group waits for ${name} to end.${others}${members === 0 ? ' The group has no members.' : ''}`;
+  }
   if (members === 0) {
     return `${age} The group has no members: start its consumers, or reset its offsets.`;
   }

@@ -11,9 +11,9 @@ const MAX_SHOWN = 6;
 const icons = { urgent: IconAlertOctagon, warning: IconAlertTriangle, fact: IconInfoCircle };
 
 export function Attention() {
-  const { problems, facts, isLoading, unchecked } = useFindings();
+  const { problems, facts, loading, unchecked } = useFindings();
   const [showsAll, setShowsAll] = useState(false);
-  const none = isLoading ? 'Checking…' : unchecked.length > 0 ? 'Nothing in what could be checked' : 'Nothing';
+  const none = loading.length > 0 ? 'Checking…' : unchecked.length > 0 ? 'Nothing in what could be checked' : 'Nothing';
   const toggle = problems.length > MAX_SHOWN && (
     <button type="button" className="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
       {showsAll ? 'Show fewer' : `Show all ${problems.length}`}
@@ -30,6 +30,7 @@ export function Attention() {
         {[...(showsAll ? problems : problems.slice(0, MAX_SHOWN)), ...facts].map((finding) => (
           <Line key={finding.subject + finding.text.replace(/[^a-z]/g, '').slice(0, 8)} finding={finding} />
         ))}
+        {loading.length > 0 && <li className="quiet unchecked">Still loading: {loading.join(', ')}.</li>}
         {unchecked.length > 0 && <li className="quiet unchecked">Not checked: {unchecked.join('; ')}.</li>}
       </ul>
     </Panel>

@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Schema } from '../api/client';
-import { type Finding, backupFindings, nodeFindings, queueFindings, rejectionFindings } from './findings';
+import {
+  type Finding,
+  backupFindings,
+  groupFindings,
+  uncheckedGroups,
+  nodeFindings,
+  queueFindings,
+  rejectionFindings,
+} from './findings';
 
 const NOW = Date.UTC(2026, 0, 2);
 const ago = (minutes: number) => new Date(NOW - minutes * 60_000).toISOString();
@@ -65,4 +73,17 @@ test('a backup is late after three intervals', () => {
     'fact: Backups: The last backup is 4 min old.',
     'warning: Backups: The last backup is 16 min old.',
   ]);
+});
+
+test('a group is behind, up to date or unchecked', () => {
+  const groups = [
+    { name: 'late', members: 0, figures: { lagRecords: 3, lagSeconds: 7_200 } },
+    { name: 'busy', figures: { lagRecords: 900, lagSeconds: 2 } },
+    { name: 'unknown', figures: { lagRecords: 5 } },
+    { name: 'queue', type: 'share' },
+  ] as Schema['Group'][];
+  expect(lines(groupFindings(groups))).toEqual([
+    'warning: Group late is 2 h behind, with 3 unread records and no members.',
+  ]);
+  expect(uncheckedGroups(groups).map(({ name }) => name)).toEqual(['unknown']);
 });

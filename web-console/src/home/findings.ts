@@ -25,8 +25,19 @@ const WAITING_SECONDS = 15 * 60;
 
 const age = (ms: number) => (ms < MINUTE_MS ? 'less than a minute' : duration(ms - (ms % MINUTE_MS)));
 
-export function groupFindings(lags: (Schema['GroupLag'] & { members?: number })[]): Finding[] {
-  return lags
+/** The groups whose lag the node could not measure. Share groups are checked as queues. */
+export const uncheckedGroups = (groups: Schema['Group'][]) =>
+  groups.filter(({ type, figures }) => type !== 'share' && figures?.lagSeconds === undefined);
+
+export function groupFindings(groups: Schema['Group'][]): Finding[] {
+  return groups
+    .filter(({ type }) => type !== 'share')
+    .map(({ name, members, figures: { lagRecords = 0, lagSeconds = 0 } = {} }) => ({
+      group: name,
+      members,
+      lagRecords,
+      lagSeconds,
+    }))
     .filter(({ lagSeconds }) => lagSeconds >= BEHIND_SECONDS)
     .sort((a, b) => b.lagSeconds - a.lagSeconds)
     .map(({ group, lagRecords, lagSeconds, members }) => ({

@@ -1,11 +1,10 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { api, Failure, run } from '../api/client';
+import { useQuery } from '@tanstack/react-query';
+import { api } from '../api/client';
+import { allPages, PAGE_SIZE } from '../api/pages';
 import { useApiQuery } from '../api/query';
 import { useMissingRight } from '../api/right';
-import { useGroups } from '../groups/useGroups';
 import { useFeed, WATCH } from '../live/feed';
 import { useQueues } from '../queues/useQueues';
-import { plural } from '../ui/numbers';
 import {
   type Finding,
   backupFindings,
@@ -14,47 +13,25 @@ import {
   queueFindings,
   rejectionFindings,
   resilienceFindings,
+  uncheckedGroups,
 } from './findings';
 
 const REFETCH_MS = 10_000;
 
-/** Fetching the lag in seconds takes one request per group, so it is limited to the groups with the largest lag. */
-const MAX_QUERIED_GROUPS = 40;
+const MAX_NAMED_GROUPS = 3;
 
-function useLags() {
-  const groups = useGroups(REFETCH_MS);
-  // The lag of a new group is not measured yet.
-  const unread = (groups.data?.items ?? [])
-    .filter(({ type, figures }) => type !== 'share' && figures?.lagRecords !== 0)
-    .sort((a, b) => (b.figures?.lagRecords ?? 0) - (a.figures?.lagRecords ?? 0));
-  const asked = unread.slice(0, MAX_QUERIED_GROUPS);
-  const lags = useQuery({
-    queryKey: ['lags', groups.dataUpdatedAt],
-    enabled: groups.data !== undefined,
-    placeholderData: keepPreviousData,
-    gcTime: 0,
-    queryFn: async () => {
-      const answers = [];
-      // One after the other, which leaves the browser's connections to the rest of the page.
-      for (const { name, members } of asked) {
-        const lag = await run((fetch) =>
-          api.GET('/api/v1/groups/{group}/lag', { params: { path: { group: name } }, fetch }),
-        ).catch(ignoreDeleted);
-        answers.push(...(lag ? [{ ...lag, members }] : []));
-      }
-      return answers;
-    },
+const useLags = () =>
+  useQuery({
+    queryKey: ['groups', 'lag'],
+    refetchInterval: REFETCH_MS,
+    queryFn: () =>
+      allPages(
+        (pageToken) => (fetch) =>
+          api.GET('/api/v1/groups', { params: { query: { limit: PAGE_SIZE, pageToken, lag: true } }, fetch }),
+      ),
   });
-  return { data: lags.data, error: groups.error ?? lags.error, unasked: unread.length - asked.length };
-}
 
-function ignoreDeleted(error: unknown): undefined {
-  if (!(error instanceof Failure && error.problem?.status === 404)) {
-    throw error;
-  }
-}
-
-/** What needs attention, most urgent first, and what could not be checked. */
+/** What needs attention, most urgent first, what is still loading, and what could not be checked. */
 export function useFindings() {
   const missing = useMissingRight(WATCH);
   const options = { everyMs: REFETCH_MS, enabled: !missing };
@@ -70,21 +47,28 @@ export function useFindings() {
   const all = [
     ...(sample ? nodeFindings(sample) : []),
     ...queueFindings(queues.data?.items ?? []),
-    ...groupFindings(lags.data ?? []),
+    ...groupFindings(lags.data?.items ?? []),
     ...rejectionFindings(events, now),
     ...(resilience.data ? resilienceFindings(resilience.data) : []),
     ...(backups.data ? backupFindings(backups.data, now) : []),
   ];
   const sources = Object.entries({ groups: lags, queues, ...(!missing && { resilience, backups }) });
+  const unknown = uncheckedGroups(lags.data?.items ?? []).map(({ name }) => name);
+  const others = unknown.length > MAX_NAMED_GROUPS ? ` and ${unknown.length - MAX_NAMED_GROUPS} more` : '';
   const of = (wanted: Finding['level']) => all.filter(({ level }) => level === wanted);
   return {
     problems: [...of('urgent'), ...of('warning')],
     facts: of('fact'),
-    isLoading: (!missing && !sample) || sources.some(([, { data, error }]) => !data && !error),
+    loading: [
+      ...(!missing && !sample ? ['nodes'] : []),
+      ...sources.flatMap(([name, { data, error }]) => (data || error ? [] : [name])),
+    ],
     unchecked: [
       ...(missing ? ['nodes, disks, rejected records and backups, for lack of a right'] : []),
       ...sources.flatMap(([name, { error }]) => (error ? [`${name} (${error.message})`] : [])),
-      ...(lags.unasked > 0 ? [`${plural(lags.unasked, 'group')} with fewer unread records`] : []),
+      ...(unknown.length > 0
+        ? [`groups whose lag is unknown (${unknown.slice(0, MAX_NAMED_GROUPS).join(', ')}${others})`]
+        : []),
     ],
   };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { formatTime, duration, groupDigits } from '../ui/numbers';
+import { formatClock, duration, groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { demoLoadDuring, stepsOf } from './recoverySteps';
 
@@ -56,7 +56,7 @@ function Stopwatch({ incident, demoLoad, short }: StopwatchProps) {
         <ol>
           <li className="done">
             <span>Started</span>
-            <time>{formatTime(incident.at)}</time>
+            <time>{formatClock(incident.at)}</time>
           </li>
           {steps.map(({ name, ms }) => (
             <li key={name} className={ms === undefined ? undefined : 'done'}>

@@ -1,6 +1,6 @@
 import '../styles/story.css';
 import { EmptyState, Skeleton } from '../ui/AsyncContent';
-import { formatTime } from '../ui/numbers';
+import { formatClock, formatTime } from '../ui/numbers';
 import type { ClusterEvent } from './feed';
 import { summarizeEvents } from './eventSummary';
 import { LogPlace } from './LogPlace';
@@ -27,7 +27,10 @@ export function EventLog({ events, complete }: { events: readonly ClusterEvent[]
           <ol>
             {newest.map(({ id, at, type, sentence, node, details }) => (
               <li key={id} className={toneOf(type)} title={`${type}, reported by node ${node}`}>
-                <time dateTime={at}>{formatTime(at)}</time>
+                <time dateTime={at}>
+                  {formatClock(at)}
+                  {!isToday(at) && <small>{formatTime(at).slice(0, 10)}</small>}
+                </time>
                 <span>
                   {sentence}
                   {type.startsWith('log.') && typeof details?.partition === 'string' && (
@@ -42,3 +45,5 @@ export function EventLog({ events, complete }: { events: readonly ClusterEvent[]
     </section>
   );
 }
+
+const isToday = (at: string) => formatTime(at).startsWith(formatTime(Date.now()).slice(0, 10));

@@ -8,6 +8,8 @@ import { Incidents } from '../lab/Incidents';
 import { LabPanel } from '../lab/LabPanel';
 import { ShowRequest } from '../ui/Curl';
 import { Attention } from '../home/Attention';
+import { BusiestTopics } from '../home/BusiestTopics';
+import { useTopics } from '../topics/useTopics';
 import { EventLog } from './EventLog';
 import { useFeed } from './feed';
 import { FeedLoading } from './FeedLoading';
@@ -45,6 +47,7 @@ function Cluster() {
     () => new Set(nodes.data?.items.filter(({ roles }) => roles.includes('controller')).map(({ id }) => id)),
     [nodes.data],
   );
+  const topics = useTopics().data?.items.filter(({ internal }) => !internal) ?? [];
   const sample = playhead.live ? metrics.at(-1) : (metrics[indexAfter(metrics, playhead.time) - 1] ?? metrics[0]);
   if (!sample) {
     return <FeedLoading rows={12} />;
@@ -52,11 +55,21 @@ function Cluster() {
   const shownEvents = playhead.live ? events : events.slice(0, indexAfter(events, playhead.time));
   const chosen = search.node === undefined ? undefined : Number(search.node);
   const choose = (node?: number) => change({ node: node === undefined || node === chosen ? undefined : String(node) });
+  // Once a cluster has data, that comes before the demo, and before the picture of a single node.
+  const isInUse = topics.some(({ name }) => name !== 'demo');
+  const isDataFirst = isInUse && sample.nodes.length === 1;
+  const data = isInUse && (
+    <>
+      <LoadCharts metrics={metrics} />
+      <BusiestTopics topics={topics} />
+    </>
+  );
   return (
     <>
       <Tiles sample={sample} />
-      <div className="live-grid">
+      <div className={`live-grid${isInUse ? ' in-use' : ''}`}>
         <div className="column">
+          {isDataFirst && data}
           <section className="panel" aria-label="Cluster topology">
             <header>
               <h2>Cluster</h2>
@@ -88,11 +101,12 @@ function Cluster() {
               change={change}
             />
           </section>
+          {!isDataFirst && data}
           <div className="columns">
             <DemoPanel />
             <LabPanel nodes={sample.nodes.map(({ node }) => node)} chosen={chosen} choose={choose} />
           </div>
-          <LoadCharts metrics={metrics} />
+          {!isInUse && <LoadCharts metrics={metrics} />}
         </div>
         <div className="column">
           {chosen !== undefined && <NodePanel node={chosen} sample={sample} close={() => choose()} />}

@@ -1,7 +1,7 @@
 import { IconPlayerPause, IconPlayerPlay } from '@tabler/icons-react';
 import { useEffect, useRef } from 'react';
 import { Choice } from '../ui/Field';
-import { formatTime } from '../ui/numbers';
+import { formatClock } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import type { ClusterEvent } from './feed';
 import { type Playhead, type Speed, speeds } from './playhead';
@@ -42,7 +42,7 @@ export function TimeBar({ playhead, from, to, events, change }: TimeBarProps) {
         <input
           type="range"
           aria-label="Time"
-          aria-valuetext={live ? 'live' : `${formatTime(time)} UTC`}
+          aria-valuetext={live ? 'live' : `${formatClock(time)} UTC`}
           min={from}
           max={to}
           step={100}
@@ -62,7 +62,7 @@ export function TimeBar({ playhead, from, to, events, change }: TimeBarProps) {
         <Pill tone="ok">Live</Pill>
       ) : (
         <>
-          <span className="mono">{formatTime(time)}</span>
+          <span className="mono">{formatClock(time)}</span>
           <Choice
             label="Replay speed"
             value={playing ? speed : ''}

@@ -2,7 +2,7 @@ import { IconPlayerStop } from '@tabler/icons-react';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { formatTime, groupDigits, plural } from '../ui/numbers';
+import { formatClock, groupDigits, plural } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
 import { FailedNotice } from './FailedNotice';
@@ -26,9 +26,12 @@ export function Browse({ search, listing, produce }: BrowseProps) {
   const bounded = Boolean(search.since || search.until);
   const searched = hasFilters(search.filters) || bounded;
   const end = bounded ? 'end of time range' : newest ? 'no older records' : 'end of log';
-  const empty = ({ unreadable, atEnd }: SearchResult) => {
+  const empty = ({ unreadable, atEnd, progress }: SearchResult) => {
     if (unreadable.length > 0) {
       return <EmptyState title="No readable records here" />;
+    }
+    if (progress.failed > 0) {
+      return <EmptyState title="No match in the records that could be searched" />;
     }
     if (searched) {
       return <EmptyState title={atEnd ? 'No matching records' : 'No matching records so far'} />;
@@ -50,7 +53,7 @@ export function Browse({ search, listing, produce }: BrowseProps) {
             )}
             <ProblemNotice error={error} />
             <HeldBack offsets={heldBack} />
-            <FailedNotice of={found.progress} />
+            <FailedNotice topic={search.topic} of={found.progress} />
             <UnreadableNotices topic={search.topic} of={found.unreadable} />
             {found.records.length === 0 ? (
               empty(found)
@@ -60,7 +63,7 @@ export function Browse({ search, listing, produce }: BrowseProps) {
             <footer className="bar foot-bar">
               <span className="quiet" role="status">
                 {plural(found.records.length, 'record')}
-                {isComplete(found) && `, ${end}`}, updated {formatTime(query.dataUpdatedAt).slice(0, 8)} UTC
+                {isComplete(found) && `, ${end}`}, updated {formatClock(query.dataUpdatedAt).slice(0, 8)} UTC
               </span>
               <span className="push" />
               <ShowRequest of={[pageCall(search)]} />
@@ -93,11 +96,13 @@ function Progress({
   running: boolean;
   toggle: () => void;
 }) {
-  const { scanned, remaining } = found.progress;
+  const { scanned, remaining, failed } = found.progress;
   return (
     <header>
       {running ? (
         <Pill tone="candidate">Searching</Pill>
+      ) : failed > 0 ? (
+        <Pill tone="warning">{plural(failed, 'record')} not searched</Pill>
       ) : isComplete(found) && !isHeldBack ? (
         <Pill tone="ok">Search complete</Pill>
       ) : (

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { plural } from '../ui/numbers';
 import { escapeInvisible } from './decoders';
+import { Highlighted } from './Highlighted';
 import { embedded, type Json, withoutEscapes } from './jsonTree';
 
 /** Deeper or longer values start folded, so that a large record does not block the page. */
@@ -25,7 +26,9 @@ export function JsonView({ value, name, depth = 0, comma = '', startsFolded = fa
   const container = inner ?? value;
   const label = name !== undefined && (
     <>
-      <span className="json-name">{escapeInvisible(JSON.stringify(name))}</span>
+      <span className="json-name">
+        <Highlighted text={escapeInvisible(JSON.stringify(name))} />
+      </span>
       {': '}
     </>
   );
@@ -34,7 +37,7 @@ export function JsonView({ value, name, depth = 0, comma = '', startsFolded = fa
       <div>
         {label}
         <span className={container.scalar.startsWith('"') ? 'json-string' : 'json-literal'}>
-          {escapeInvisible(withoutEscapes(container.scalar))}
+          <Highlighted text={escapeInvisible(withoutEscapes(container.scalar))} />
         </span>
         {comma}
       </div>

@@ -64,7 +64,7 @@ export function LiveTail({ topic, partition, filters, preview, listing }: LiveTa
       </header>
       {tail.note && <div className="notice leader">{tail.note}</div>}
       {tail.state !== 'open' && <ProblemNotice error={probe.error} />}
-      <FailedNotice of={tail.progress} />
+      <FailedNotice topic={topic} of={tail.progress} />
       <UnreadableNotices topic={topic} of={tail.unreadable} />
       <RecordTable
         topic={topic}

@@ -1,6 +1,9 @@
 import { IconDownload, IconFilter, IconKey, IconUpload } from '@tabler/icons-react';
-import { useState } from 'react';
-import { Choice, Field, Input, Select } from '../ui/Field';
+import { type ReactNode, useState } from 'react';
+import { Field, Input, Select } from '../ui/Field';
+import { DeferredInput, type DeferredInputProps } from '../ui/DeferredInput';
+import { IconButton } from '../ui/IconButton';
+import { useNarrow } from '../ui/media';
 import { fromInput, toInput, useZone } from '../ui/zone';
 import { type Filters, parseStartPosition } from './place';
 
@@ -17,6 +20,8 @@ interface MessageBarProps {
   search: MessageSearch;
   change: (part: MessageSearch) => void;
   partitions: number;
+  /** Further controls at the end of the row. */
+  children: ReactNode;
 }
 
 const places = [
@@ -27,11 +32,29 @@ const places = [
   ['offset', 'From offset'],
 ] as const;
 
-export function MessageBar({ search, change, partitions }: MessageBarProps) {
+/** One row of controls above the records. Filters that are rarely needed open below it. */
+export function MessageBar({ search, change, partitions, children }: MessageBarProps) {
   const place = parseStartPosition(search.from);
   const [zone] = useZone();
-  const [more, setMore] = useState(
-    Boolean(search.key || search.header || search.pointer || search.since || search.until),
+  const isNarrow = useNarrow();
+  const folded = [
+    search.key,
+    search.header,
+    search.pointer,
+    search.since,
+    search.until,
+    isNarrow && search.where,
+  ].filter(Boolean).length;
+  // Until the user decides, filters that are in use are shown if there is room.
+  const [more = folded > 0 && !isNarrow, setMore] = useState<boolean>();
+  const where = (
+    <DeferredInput
+      type="search"
+      label="Where"
+      placeholder="Where, such as value.total > 100"
+      value={search.where}
+      change={(next) => change({ where: next })}
+    />
   );
   const choose = (kind: (typeof places)[number][0]) =>
     change({
@@ -40,8 +63,8 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
       ...(kind === 'offset' && { partition: search.partition ?? '0' }),
     });
   return (
-    <div className="bar">
-      <Choice label="Start position" value={place.kind} options={places} change={choose} />
+    <div className="bar message-bar">
+      <Select label="Start position" value={place.kind} options={places} change={choose} />
       {place.kind === 'time' && (
         <Input
           style={{ width: 220 }}
@@ -64,53 +87,41 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           />
         </div>
       )}
-      <div style={{ width: 140 }}>
-        <Select
-          label="Partition"
-          value={search.partition ?? ''}
-          options={[
-            ...(place.kind === 'offset' ? [] : [['', 'All partitions'] as const]),
-            ...Array.from({ length: partitions }, (_, at) => [String(at), `Partition ${at}`] as const),
-          ]}
-          change={(partition) => change({ partition: partition || undefined })}
-        />
-      </div>
-      <span className="push" />
-      <button type="button" className="button" onClick={() => change({ latest: 'yes' })}>
-        <IconKey size={15} aria-hidden /> Look up key
+      <Select
+        label="Partition"
+        value={search.partition ?? ''}
+        options={[
+          ...(place.kind === 'offset' ? [] : [['', 'All partitions'] as const]),
+          ...Array.from({ length: partitions }, (_, at) => [String(at), `Partition ${at}`] as const),
+        ]}
+        change={(partition) => change({ partition: partition || undefined })}
+      />
+      <DeferredInput
+        data-filter
+        type="search"
+        label="Contains"
+        placeholder="Search keys, values and headers  /"
+        value={search.text}
+        change={(text) => change({ text })}
+      />
+      {!isNarrow && where}
+      <button
+        type="button"
+        className="button more-filters"
+        aria-label="More filters"
+        aria-expanded={more}
+        onClick={() => setMore(!more)}
+      >
+        <IconFilter size={16} aria-hidden /> <span className="word">Filters</span>
+        {folded > 0 && <span className="count">{folded}</span>}
       </button>
-      <button type="button" className="button" onClick={() => change({ file: 'load' })}>
-        <IconUpload size={15} aria-hidden /> Load file
-      </button>
-      <button type="button" className="button" onClick={() => change({ file: 'save' })}>
-        <IconDownload size={15} aria-hidden /> Save file
-      </button>
-      <div className="bar" style={{ flex: '1 0 100%' }}>
-        <div style={{ flex: '2 1 240px' }}>
-          <DeferredInput
-            data-filter
-            type="search"
-            label="Contains"
-            placeholder="Search keys, values and headers  /"
-            value={search.text}
-            change={(text) => change({ text })}
-          />
-        </div>
-        <div style={{ flex: '3 1 320px' }}>
-          <DeferredInput
-            type="search"
-            label="Where"
-            placeholder='Where (CEL), such as value.total > 100 && key == "a"'
-            value={search.where}
-            change={(where) => change({ where })}
-          />
-        </div>
-        <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
-          <IconFilter size={15} aria-hidden /> More filters
-        </button>
-      </div>
-      {(more || search.key) && (
+      <IconButton icon={IconKey} name="Look up key" onClick={() => change({ latest: 'yes' })} />
+      <IconButton icon={IconUpload} name="Load file" onClick={() => change({ file: 'load' })} />
+      <IconButton icon={IconDownload} name="Save file" onClick={() => change({ file: 'save' })} />
+      {children}
+      {more && (
         <div className="pair filters">
+          {isNarrow && <Field label="Where">{where}</Field>}
           <Field label="Key equals">
             <DeferredInput value={search.key} change={(key) => change({ key })} />
           </Field>
@@ -154,35 +165,3 @@ function TimeBound({ label, value, change }: DeferredInputProps & { label: strin
 }
 
 const hourAgo = () => `${new Date(Date.now() - 3_600_000).toISOString().slice(0, 19)}Z`;
-
-interface DeferredInputProps {
-  value?: string;
-  change: (value: string | undefined) => void;
-  label?: string;
-  placeholder?: string;
-  type?: string;
-  step?: string;
-  'data-filter'?: boolean;
-}
-
-/** Filters make the node scan its log, so the value is applied on Enter or blur, not with every keystroke. */
-function DeferredInput({ value = '', change, label, placeholder = label, ...rest }: DeferredInputProps) {
-  const [text, setText] = useState(value);
-  const [known, setKnown] = useState(value);
-  if (known !== value) {
-    setKnown(value);
-    setText(value);
-  }
-  const set = () => text !== value && change(text || undefined);
-  return (
-    <Input
-      aria-label={label}
-      placeholder={placeholder}
-      value={text}
-      change={setText}
-      onBlur={set}
-      onKeyDown={({ key }) => key === 'Enter' && set()}
-      {...rest}
-    />
-  );
-}

@@ -85,14 +85,15 @@ function Messages({ topic }: { topic: string }) {
   const canCopy = selected.size > 0 || (place.kind !== 'live' && listed.length > 0);
   return (
     <>
-      <MessageBar search={search} change={change} partitions={described.data?.partitions ?? 0} />
-      <ViewBar
-        topic={topic}
-        listed={listed}
-        selected={selected.size}
-        copy={canCopy ? () => setCopied([...selected.values()]) : undefined}
-        deselect={() => select([...selected.values()], false)}
-      />
+      <MessageBar search={search} change={change} partitions={described.data?.partitions ?? 0}>
+        <ViewBar
+          topic={topic}
+          listed={listed}
+          selected={selected.size}
+          copy={canCopy ? () => setCopied([...selected.values()]) : undefined}
+          deselect={() => select([...selected.values()], false)}
+        />
+      </MessageBar>
       <DecoderNotice topic={topic} filters={search} change={change} />
       <div className="fill reading">
         {error ? (
@@ -100,9 +101,19 @@ function Messages({ topic }: { topic: string }) {
             {error}
           </div>
         ) : place.kind === 'live' ? (
-          <LiveTail topic={topic} partition={partition} filters={filters} preview={preview} listing={listing} />
+          <LiveTail
+            topic={topic}
+            partition={partition}
+            filters={filters}
+            preview={{ ...preview, readerVersion: search.readerVersion }}
+            listing={listing}
+          />
         ) : (
-          <Browse search={{ ...read, preview }} listing={listing} produce={() => change({ produce: 'yes' })} />
+          <Browse
+            search={{ ...read, preview: { ...preview, readerVersion: search.readerVersion } }}
+            listing={listing}
+            produce={() => change({ produce: 'yes' })}
+          />
         )}
         {search.record && (
           <RecordPanel

@@ -6,6 +6,7 @@ import { useTopicSchemas } from '../schemas/encoding';
 import { TopicInput } from '../topics/TopicInput';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
+import { Editor } from '../ui/Editor';
 import { TextArea, Checkbox, Field, Input, Select } from '../ui/Field';
 import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
@@ -119,12 +120,13 @@ export function ProduceDialog({ topic: source, original, close, open }: ProduceD
       </Field>
       {key.schemaFields}
       <Field label="Value" error={errorOf('value')}>
-        <TextArea
+        <Editor
+          label="Value"
           rows={original ? 10 : example ? 8 : 6}
           disabled={tombstone || (!original && schemas.isPending)}
           value={value.text}
           change={value.setText}
-          onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit()}
+          submit={submit}
         />
       </Field>
       {value.schemaFields}

@@ -1,8 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
-import { Link } from '@tanstack/react-router';
+import { Link, useSearch } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { run, type Schema } from '../api/client';
 import { jsonErrorOf } from '../files/rawJson';
+import { useVersionOfId } from '../schemas/links';
 import { Code } from '../ui/Curl';
 import { Select } from '../ui/Field';
 import { bytes, plural } from '../ui/numbers';
@@ -18,7 +19,18 @@ import {
   alternativeDecodings,
   escapeInvisible,
 } from './decoders';
-import { asText, contentOf, isDecoded, keyOf, type LogRecord, readOne, recordKey, sizeOf } from './incoming';
+import { Highlighted, Sought } from './Highlighted';
+import {
+  asText,
+  contentOf,
+  isDecoded,
+  keyOf,
+  type LogRecord,
+  readOne,
+  recordKey,
+  sizeOf,
+  subjectsOf,
+} from './incoming';
 import { JsonView } from './JsonView';
 import { treeOf } from './jsonTree';
 import { useView } from './view';
@@ -33,8 +45,9 @@ export function RecordDetails({ topic, record }: { topic: string; record: LogRec
   const [view] = useView(topic);
   const [zone] = useZone();
   const download = useMutation({ mutationFn: () => save(topic, record) });
+  const { text } = useSearch({ from: '/topics/$topic/messages' });
   return (
-    <>
+    <Sought value={text}>
       <dl className="facts">
         <dt>Time</dt>
         <dd>{record.timestampMs !== undefined && fullTime(zone, record.timestampMs)}</dd>
@@ -42,9 +55,16 @@ export function RecordDetails({ topic, record }: { topic: string; record: LogRec
         <dd>
           <Folded data={keyOf(record)} decoder={view.key} absent="none" />
         </dd>
-        <SchemaFact name="Key schema" id={record.keySchemaId} message={record.keyMessage} error={record.keyError} />
+        <SchemaFact
+          name="Key schema"
+          subjects={subjectsOf(topic, record, 'key')}
+          id={record.keySchemaId}
+          message={record.keyMessage}
+          error={record.keyError}
+        />
         <SchemaFact
           name="Value schema"
+          subjects={subjectsOf(topic, record, 'value')}
           id={record.valueSchemaId}
           message={record.valueMessage}
           error={record.valueError}
@@ -67,7 +87,7 @@ export function RecordDetails({ topic, record }: { topic: string; record: LogRec
       )}
       <ProblemNotice error={download.error} />
       {record.headers && <Headers topic={topic} headers={record.headers} />}
-    </>
+    </Sought>
   );
 }
 
@@ -92,7 +112,7 @@ function Value({ record, decoder }: { record: LogRecord; decoder: Decoder }) {
             <JsonView value={tree} />
           </div>
         ) : (
-          escapeInvisible(decoded.text)
+          <Highlighted text={escapeInvisible(decoded.text)} />
         )}
       </Code>
       {decoded.decoder === 'hex' && <AlternativeDecodings data={contentOf(record)} />}
@@ -120,7 +140,9 @@ function Folded({ data, decoder, absent }: { data: Data; decoder: Decoder; absen
   if (text.length <= SHORT_CHARACTERS && lines.length === 1) {
     return (
       <>
-        <span className="mono folded">{text}</span>
+        <span className="mono folded">
+          <Highlighted text={text} />
+        </span>
         {decoded.decoder === 'hex' && <AlternativeDecodings data={data} />}
       </>
     );
@@ -131,7 +153,9 @@ function Folded({ data, decoder, absent }: { data: Data; decoder: Decoder; absen
         <span className="mono">{lines[0]?.slice(0, SHORT_CHARACTERS / 2)}…</span>{' '}
         <span className="quiet">{plural(lines.length, 'line')}</span>
       </summary>
-      <pre className="folded">{text}</pre>
+      <pre className="folded">
+        <Highlighted text={text} />
+      </pre>
     </details>
   );
 }
@@ -168,12 +192,38 @@ function Headers({ topic, headers }: { topic: string; headers: Schema['RecordHea
   );
 }
 
-function SchemaFact({ name, id, message, error }: { name: string; id?: number; message?: string; error?: string }) {
+interface SchemaFactProps {
+  name: string;
+  subjects: string[];
+  id?: number;
+  message?: string;
+  error?: string;
+}
+
+function VersionLink({ id, subjects }: { id: number; subjects: string[] }) {
+  const known = useVersionOfId(id, subjects);
+  return (
+    known && (
+      <Link
+        to="/schemas/$subject"
+        params={{ subject: known.subject }}
+        search={{ version: String(known.version) }}
+        title={known.subject}
+      >
+        version {known.version}
+        {known.subject !== subjects[0] && ` of ${known.subject}`}
+      </Link>
+    )
+  );
+}
+
+function SchemaFact({ name, subjects, id, message, error }: SchemaFactProps) {
   return (
     (id !== undefined || error) && (
       <>
         <dt>{name}</dt>
         <dd className="bar">
+          {id !== undefined && <VersionLink id={id} subjects={subjects} />}
           {id !== undefined && (
             <Link to="/schemas" search={{ id: String(id) }}>
               id {id}

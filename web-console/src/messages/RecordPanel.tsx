@@ -24,7 +24,7 @@ interface RecordPanelProps {
 export function RecordPanel({ topic, at, listed, go, edit, copy }: RecordPanelProps) {
   const [partition = 0, offset = 0] = at.split(':').map(Number);
   const formats = formatsOf(useView(topic)[0]);
-  const call = readOne(topic, { partition, offset }, { ...formats, maxValueBytes: SHOWN_BYTES });
+  const call = readOne(topic, { partition, offset }, { ...formats, origin: true, maxValueBytes: SHOWN_BYTES });
   const query = useApiQuery(['record', topic, at, formats], asText(call), { everyMs: false });
   const index = listed.findIndex((each) => recordKey(each) === at);
   const neighbour = (step: number) => {

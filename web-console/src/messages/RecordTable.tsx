@@ -1,7 +1,10 @@
+import { useSearch } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
 import type { Column } from '../ui/columns';
+import { useNarrow } from '../ui/media';
 import { Table } from '../ui/Table';
 import { useZone } from '../ui/zone';
+import { Sought } from './Highlighted';
 import { type LogRecord, recordKey } from './incoming';
 import { recordColumns } from './recordColumns';
 import { useView } from './view';
@@ -29,6 +32,8 @@ export function RecordTable({ topic, label, records, listing, empty }: RecordTab
   const { opened, open, selected, select, report } = listing;
   const [view, changeView] = useView(topic);
   const [zone] = useZone();
+  const isNarrow = useNarrow();
+  const { text } = useSearch({ from: '/topics/$topic/messages' });
   useEffect(() => {
     report(records);
     return () => report([]);
@@ -50,17 +55,29 @@ export function RecordTable({ topic, label, records, listing, empty }: RecordTab
     width: '20px',
     cell: (record) => box(`Select record ${recordKey(record)}`, [record]),
   };
+  const columns = recordColumns({
+    topic,
+    view,
+    zone,
+    isCompact: opened !== undefined,
+    isNarrow,
+    hasErrors: records.some(({ origin }) => origin?.error),
+    maxOffset: records.reduce((highest, { offset }) => Math.max(highest, offset), 0),
+    open,
+  });
   return (
-    <Table
-      label={label}
-      rows={records}
-      columns={[selection, ...recordColumns(view, zone, opened !== undefined, open)]}
-      rowKey={recordKey}
-      open={open}
-      chosen={opened === undefined ? undefined : (record) => recordKey(record) === opened}
-      widths={view.widths}
-      resize={(column, width) => changeView({ widths: { ...view.widths, [column]: width } })}
-      empty={empty}
-    />
+    <Sought value={text}>
+      <Table
+        label={label}
+        rows={records}
+        columns={[selection, ...columns]}
+        rowKey={recordKey}
+        open={open}
+        chosen={opened === undefined ? undefined : (record) => recordKey(record) === opened}
+        widths={view.widths}
+        resize={(column, width) => changeView({ widths: { ...view.widths, [column]: width } })}
+        empty={empty}
+      />
+    </Sought>
   );
 }

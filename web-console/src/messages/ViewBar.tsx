@@ -1,9 +1,14 @@
-import { IconColumns3, IconSend } from '@tabler/icons-react';
+import { IconAdjustmentsHorizontal, IconColumns3, IconSend, IconX } from '@tabler/icons-react';
+import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
+import { api } from '../api/client';
+import { useApiQuery } from '../api/query';
+import { useTopicSchemas } from '../schemas/encoding';
 import { EmptyState } from '../ui/AsyncContent';
 import { Dialog } from '../ui/Dialog';
-import { Checkbox, Choice, Input, Select } from '../ui/Field';
+import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { matches } from '../ui/filter';
+import { IconButton } from '../ui/IconButton';
 import { groupDigits } from '../ui/numbers';
 import { useZone } from '../ui/zone';
 import { decoders } from './decoders';
@@ -15,6 +20,8 @@ import { useView } from './view';
 /** The records in which the dialog looks for fields, and the fields that it offers at once. */
 const SAMPLED_RECORDS = 200;
 const OFFERED_FIELDS = 200;
+
+const route = getRouteApi('/topics/$topic/messages');
 
 const zones = [
   ['UTC', 'UTC'],
@@ -32,36 +39,88 @@ interface ViewBarProps {
 
 /** How the records are shown, and what can be done with them. */
 export function ViewBar({ topic, listed, selected, copy, deselect }: ViewBarProps) {
+  const [view] = useView(topic);
+  const { readerVersion } = route.useSearch();
+  const [isOpen, setOpen] = useState(false);
+  const [isChoosing, setChoosing] = useState(false);
+  const changed = [view.key !== 'auto', view.value !== 'auto', readerVersion].filter(Boolean).length;
+  return (
+    <>
+      {selected > 0 ? (
+        <>
+          <button type="button" className="button" onClick={copy}>
+            <IconSend size={16} aria-hidden /> Send {groupDigits(selected)} selected to a topic…
+          </button>
+          <IconButton icon={IconX} name="Clear selection" onClick={deselect} />
+        </>
+      ) : (
+        <IconButton icon={IconSend} name="Send all to a topic…" disabled={!copy} onClick={copy} />
+      )}
+      <IconButton icon={IconColumns3} name="Columns" onClick={() => setChoosing(true)} />
+      <button
+        type="button"
+        className="button"
+        aria-label="View"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        <IconAdjustmentsHorizontal size={16} aria-hidden /> <span className="word">View</span>
+        {changed > 0 && <span className="count">{changed}</span>}
+      </button>
+      {isOpen && <ViewOptions topic={topic} />}
+      {isChoosing && <ColumnsDialog topic={topic} listed={listed} close={() => setChoosing(false)} />}
+    </>
+  );
+}
+
+function ViewOptions({ topic }: { topic: string }) {
   const [view, changeView] = useView(topic);
   const [zone, setZone] = useZone();
-  const [isChoosing, setChoosing] = useState(false);
   return (
-    <div className="bar view-bar">
-      <span className="quiet">Keys as</span>
-      <Select label="Decoder of keys" value={view.key} options={decoders} change={(key) => changeView({ key })} />
-      <span className="quiet">Values as</span>
-      <Select
-        label="Decoder of values"
-        value={view.value}
-        options={decoders}
-        change={(value) => changeView({ value })}
-      />
-      <button type="button" className="button" onClick={() => setChoosing(true)}>
-        <IconColumns3 size={15} aria-hidden /> Columns{view.fields.length > 0 && ` (${view.fields.length})`}
-      </button>
-      <Choice label="Time zone" value={zone} options={zones} change={setZone} />
-      <span className="push" />
-      {selected > 0 && (
-        <button type="button" className="button plain" onClick={deselect}>
-          Clear selection
-        </button>
-      )}
-      <button type="button" className="button" disabled={!copy} onClick={copy}>
-        <IconSend size={15} aria-hidden /> {selected > 0 ? `Send ${groupDigits(selected)} selected` : 'Send all'} to a
-        topic…
-      </button>
-      {isChoosing && <ColumnsDialog topic={topic} listed={listed} close={() => setChoosing(false)} />}
+    <div className="pair filters">
+      <Field label="Decoder of keys">
+        <Select label="Decoder of keys" value={view.key} options={decoders} change={(key) => changeView({ key })} />
+      </Field>
+      <Field label="Decoder of values">
+        <Select
+          label="Decoder of values"
+          value={view.value}
+          options={decoders}
+          change={(value) => changeView({ value })}
+        />
+      </Field>
+      <Field label="Time zone">
+        <Select label="Time zone" value={zone} options={zones} change={setZone} />
+      </Field>
+      <ReaderVersion topic={topic} />
     </div>
+  );
+}
+
+function ReaderVersion({ topic }: { topic: string }) {
+  const { readerVersion = '' } = route.useSearch();
+  const navigate = route.useNavigate();
+  const { subject = '', version } = useTopicSchemas(topic).data?.value ?? {};
+  const { data: versions = [] } = useApiQuery(
+    ['subject', subject, 'reader versions'],
+    (fetch) => api.GET('/subjects/{subject}/versions', { params: { path: { subject } }, fetch }),
+    { everyMs: false, enabled: version !== undefined },
+  );
+  return (
+    <Field label="Read values as">
+      <Select
+        label="Read values as"
+        value={readerVersion}
+        options={[
+          ['', 'Their own version'],
+          ['latest', 'The newest version'],
+          ...versions.map((each) => [String(each), `Version ${each}`] as const).reverse(),
+        ]}
+        change={(next) =>
+          void navigate({ search: (before) => ({ ...before, readerVersion: next || undefined }), replace: true })
+        }
+      />
+    </Field>
   );
 }
 

@@ -57,3 +57,7 @@ export function asText<T>(call: Call<T>): Call<T> {
       return response.status === 200 ? new Response(quoteData(await response.text())) : response;
     });
 }
+
+/** The subjects that usually have the schema of a key or value: that of its topic, or of the topic of a dead letter. */
+export const subjectsOf = (topic: string, { origin }: LogRecord, part: 'key' | 'value') =>
+  [topic, ...(origin ? [origin.topic] : [])].map((name) => `${name}-${part}`);

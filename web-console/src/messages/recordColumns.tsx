@@ -1,31 +1,78 @@
+import { useVersionOfId } from '../schemas/links';
 import type { Column } from '../ui/columns';
 import { bytes, groupDigits } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
+import { Time } from '../ui/Time';
 import { formatTimeIn, fullTime, type Zone } from '../ui/zone';
 import { DataText } from './DataText';
 import { decode } from './decoders';
-import { contentOf, isDecoded, keyOf, type LogRecord, sizeOf } from './incoming';
+import { Highlighted } from './Highlighted';
+import { contentOf, isDecoded, keyOf, type LogRecord, sizeOf, subjectsOf } from './incoming';
 import { cellOf, type Json, treeOf, valueAt } from './jsonTree';
 import type { View } from './view';
 
-/** Columns of the record table. `isCompact` omits those that the open side panel also shows. */
-export function recordColumns(
-  view: View,
-  zone: Zone,
-  isCompact: boolean,
-  open: (record: LogRecord) => void,
-): Column<LogRecord>[] {
+/** The characters before a match in the value column, if that has most of the row. */
+const WIDE_LEAD = 36;
+
+interface ColumnOptions {
+  topic: string;
+  view: View;
+  zone: Zone;
+  /** Omits what the open side panel also shows. */
+  isCompact: boolean;
+  isNarrow: boolean;
+  /** Whether dead letters with an error are listed. */
+  hasErrors: boolean;
+  /** The highest listed offset, which sets the width of its column. */
+  maxOffset: number;
+  open: (record: LogRecord) => void;
+}
+
+const error: Column<LogRecord> = {
+  id: 'error',
+  title: 'Error',
+  width: 'minmax(100px, 3fr)',
+  wideOnly: true,
+  cell: ({ origin }) =>
+    origin && (
+      <span title={`From ${origin.topic}: ${origin.error}`}>
+        <Highlighted text={origin.error} />
+      </span>
+    ),
+};
+
+export function recordColumns({
+  topic,
+  view,
+  zone,
+  isCompact,
+  isNarrow,
+  hasErrors,
+  maxOffset,
+  open,
+}: ColumnOptions): Column<LogRecord>[] {
   const value: Column<LogRecord> = {
     id: 'value',
     title: 'Value',
-    width: view.fields.length > 0 ? 'minmax(100px, 2fr)' : 'minmax(90px, 5fr)',
+    width: view.fields.length > 0 ? 'minmax(100px, 2fr)' : `minmax(90px, ${isCompact || isNarrow ? 3 : 5}fr)`,
     cell: (record) =>
       record.unreadable ? (
         <span style={{ color: 'var(--down)' }}>Unreadable: {record.unreadable}</span>
       ) : (
         <>
-          <Decoding id={record.valueSchemaId} error={record.valueError} />
-          <DataText data={contentOf(record)} decoder={view.value} />
+          {record.valueError ? (
+            <NotDecoded error={record.valueError} />
+          ) : (
+            !isCompact &&
+            record.valueSchemaId !== undefined && (
+              <Version id={record.valueSchemaId} subjects={subjectsOf(topic, record, 'value')} />
+            )
+          )}
+          <DataText
+            data={contentOf(record)}
+            decoder={view.value}
+            lead={isCompact || isNarrow || view.fields.length > 0 ? undefined : WIDE_LEAD}
+          />
         </>
       ),
   };
@@ -46,7 +93,7 @@ export function recordColumns(
     {
       id: 'offset',
       title: 'Offset',
-      width: 'minmax(56px, 96px)',
+      width: `${Math.max(44, Math.ceil(groupDigits(maxOffset).length * 8.8))}px`,
       number: true,
       cell: (record) => (
         <button type="button" className="text" onClick={() => open(record)}>
@@ -58,28 +105,29 @@ export function recordColumns(
     {
       id: 'time',
       title: `Time (${zone})`,
-      width: '156px',
+      width: isCompact ? '156px' : '188px',
       wideOnly: true,
       cell: ({ timestampMs }) =>
         timestampMs === undefined ? (
           ''
         ) : (
-          <time title={fullTime(zone, timestampMs)}>{formatTimeIn(zone, timestampMs)}</time>
+          <Time title={fullTime(zone, timestampMs)} text={formatTimeIn(zone, timestampMs, isCompact ? 's' : 'ms')} />
         ),
     },
     {
       id: 'key',
       title: 'Key',
-      width: isCompact ? 'minmax(80px, 2fr)' : 'minmax(56px, 1.3fr)',
+      width: isNarrow ? 'minmax(84px, 2fr)' : `minmax(106px, ${isCompact ? 2 : 1.3}fr)`,
       cell: (record) => (
         <>
-          <Decoding error={record.keyError} />
-          <DataText data={keyOf(record)} decoder={view.key} absent="none" />
+          {record.keyError && <NotDecoded error={record.keyError} />}
+          <DataText data={keyOf(record)} decoder={view.key} absent="none" isKey={!record.keyError} />
         </>
       ),
     },
     ...view.fields.map(fieldColumn),
-    ...(isCompact ? (view.fields.length > 0 ? [] : [value]) : [value, size]),
+    ...(hasErrors ? [error] : []),
+    ...(isCompact ? (view.fields.length > 0 || hasErrors ? [] : [value]) : [value, size]),
   ];
 }
 
@@ -108,21 +156,24 @@ function fieldColumn(path: string[]): Column<LogRecord> {
   };
 }
 
-function Decoding({ id, error }: { id?: number; error?: string }) {
-  if (error) {
-    return (
-      <span className="decoding">
-        <Pill tone="warning" title={error}>
-          Not decoded
-        </Pill>
-      </span>
-    );
-  }
+function NotDecoded({ error }: { error: string }) {
   return (
-    id !== undefined && (
-      <span className="decoding pill neutral" title={`Decoded with schema ${id}`}>
-        id {id}
-      </span>
-    )
+    <span className="decoding">
+      <Pill tone="warning" title={error}>
+        Not decoded
+      </Pill>
+    </span>
+  );
+}
+
+function Version({ id, subjects }: { id: number; subjects: string[] }) {
+  const known = useVersionOfId(id, subjects);
+  return (
+    <span
+      className="decoding pill neutral"
+      title={`Written with schema id ${id}${known ? ` of ${known.subject}` : ''}`}
+    >
+      {known ? `version ${known.version}` : `id ${id}`}
+    </span>
   );
 }

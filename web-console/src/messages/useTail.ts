@@ -39,11 +39,13 @@ export function useTail(
   });
   const still = useRef(paused);
   still.current = paused;
+  const { readerVersion, ...formats } = preview;
   const address = `${root}/api/v1/topics/${topic}/records?${new URLSearchParams({
     ...filterQuery(filters),
     ...(hasFilters(filters) && { progress: 'true' }),
-    ...preview,
-    origin: 'true',
+    ...formats,
+    ...(readerVersion && { readerVersion }),
+    origin: String(preview.origin),
     maxValueBytes: String(preview.maxValueBytes),
   })}`;
   useEffect(() => {

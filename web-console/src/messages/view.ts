@@ -49,4 +49,7 @@ export const previewOf = (view: View) => ({
   maxValueBytes: view.fields.length > 0 ? 16_384 : 2_048,
 });
 
-export type Preview = ReturnType<typeof previewOf>;
+export type Preview = ReturnType<typeof previewOf> & {
+  /** The version of the subject with whose field names values are listed and filtered. */
+  readerVersion?: string;
+};

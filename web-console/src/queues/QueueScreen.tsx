@@ -56,12 +56,12 @@ export function QueueScreen() {
         {(queue) => (
           <>
             <Warnings of={queue} />
-            <History key={name} of={queue} at={query.dataUpdatedAt} />
             <RecordsPanel
               of={queue}
               state={states.find((one) => one === state) ?? 'dead'}
               setState={(next) => void navigate({ search: { state: next }, replace: true })}
             />
+            <History key={name} of={queue} at={query.dataUpdatedAt} />
             <JobPanel of={queue} />
             <SchedulesPanel queue={name} />
             {queue.push && <PushPanel queue={name} of={queue.push} />}
@@ -121,8 +121,10 @@ function History({ of: queue, at }: { of: Queue; at: number }) {
         <Chart
           title="Waiting time"
           times={times}
-          unit={(seconds) => duration(seconds * 1000)}
-          lines={[{ name: 'next record', colour: '--follower', values: samples.map((one) => one.queue.oldestSeconds) }]}
+          unit={duration}
+          lines={[
+            { name: 'next record', colour: '--follower', values: samples.map((one) => one.queue.oldestSeconds * 1000) },
+          ]}
         />
       </div>
     </Panel>

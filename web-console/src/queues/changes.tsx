@@ -30,11 +30,14 @@ export function ChangeButtons({
   queue,
   state,
   body,
+  scope = body.records ? '' : 'all',
   begin,
 }: {
   queue: string;
   state: string;
   body: Change['body'];
+  /** Says in the buttons which records they change. */
+  scope?: string;
   begin: (change: Change) => void;
 }) {
   return (
@@ -43,10 +46,10 @@ export function ChangeButtons({
         <Action
           key={verb}
           needs={['read', 'group', queue]}
-          danger={verb === 'discard' && !body.records}
+          danger={verb === 'discard' && scope !== ''}
           onClick={() => begin({ verb, name, state, body })}
         >
-          {`${name}${body.records ? '' : ' all'}${name === 'Run' ? ' now' : ''}…`}
+          {`${name}${scope && ` ${scope}`}${name === 'Run' ? ' now' : ''}…`}
         </Action>
       ))}
     </span>
@@ -65,9 +68,9 @@ export function ChangeDialog({
   const discards = verb === 'discard';
   return (
     <PlanDialog<Schema['RecordCount']>
-      title={`${name} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}`}
+      title={`${name} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}${body.reason ? ` whose failure contains “${body.reason}”` : ''}`}
       action={name === 'Cancel' ? 'Remove from the queue' : name}
-      confirm={discards && !body.records ? queue : undefined}
+      confirm={discards && body.records?.length !== 1 ? queue : undefined}
       close={close}
       call={(dryRun) => (fetch) =>
         api.POST(`/api/v1/queues/{queue}/${verb}`, {

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import type { Schema } from '../api/client';
 import { EmptyState } from '../ui/AsyncContent';
 import { changesOf } from './changes';
+import { Colored, languageOf } from './SchemaText';
 
 const tags = { same: 'span', skipped: 'span', added: 'ins', removed: 'del' } as const;
 const signs = { same: '', skipped: '…', added: '+', removed: '−' };
@@ -21,7 +22,7 @@ export function Diff({ older, newer }: { older: Schema['SchemaSpec']; newer: Sch
             <i>{before}</i>
             <i>{after}</i>
             <b>{signs[kind]}</b>
-            <Text>{text}</Text>
+            <Text>{kind === 'same' ? <Colored text={text} language={languageOf(newer.schema ?? '')} /> : text}</Text>
           </div>
         );
       })}

@@ -6,7 +6,8 @@ import { useApiMutation } from '../api/mutation';
 import { pretty } from '../messages/json';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { TextArea, Choice, Field, Input, Select } from '../ui/Field';
+import { Editor } from '../ui/Editor';
+import { Choice, Field, Input, Select } from '../ui/Field';
 import { ProblemNotice } from '../ui/Problem';
 import { Diff } from './Diff';
 import { schemaTypes, type Version } from './subjects';
@@ -93,7 +94,15 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
           change={setView}
         />
       </div>
-      <TextArea aria-label="Schema" hidden={view !== 'edit'} rows={16} value={schema} change={setSchema} />
+      <div hidden={view !== 'edit'}>
+        <Editor
+          label="Schema"
+          language={schemaType === 'PROTOBUF' ? 'protobuf' : 'json'}
+          rows={18}
+          value={schema}
+          change={setSchema}
+        />
+      </div>
       {view === 'edit' && <References of={references} change={setReferences} />}
       {view === 'changes' && base && <Diff older={base} newer={body} />}
       {view === 'command' && <Curl of={call} />}

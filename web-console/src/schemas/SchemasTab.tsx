@@ -3,13 +3,12 @@ import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { useMissingRight } from '../api/right';
-import { pretty } from '../messages/json';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
-import { Code } from '../ui/Curl';
 import { Panel } from '../ui/Panel';
 import { useTopicSchemas } from './encoding';
 import { SubjectLink } from './links';
+import { SchemaText } from './SchemaText';
 import { RegisterDialog } from './RegisterDialog';
 import { Setting } from './Setting';
 import { rightOn, typeName, useVersion } from './subjects';
@@ -130,7 +129,7 @@ function Newest({ subject, version }: { subject: string; version: number }) {
               {typeName(schemaType)}, id {id}
             </span>
           </div>
-          <Code label={`schema of ${subject}`} text={pretty(schema)} />
+          <SchemaText label={`schema of ${subject}`} schema={schema} />
         </div>
       )}
     </AsyncContent>

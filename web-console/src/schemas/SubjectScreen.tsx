@@ -4,15 +4,15 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, run } from '../api/client';
 import { useApiQuery } from '../api/query';
-import { pretty } from '../messages/json';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
-import { Code, ShowRequest } from '../ui/Curl';
+import { ShowRequest } from '../ui/Curl';
 import { Select } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill } from '../ui/Pill';
 import { DeleteDialog, type Deletion } from './DeleteDialog';
+import { SchemaText } from './SchemaText';
 import { Diff } from './Diff';
 import { SubjectLink, Usages } from './links';
 import { RegisterDialog } from './RegisterDialog';
@@ -134,7 +134,7 @@ export function SubjectScreen() {
                     {compare ? (
                       <Comparison from={compare} to={version} />
                     ) : (
-                      <Code label="schema text" text={pretty(version.schema)} />
+                      <SchemaText label="schema text" schema={version.schema} />
                     )}
                   </div>
                 )}

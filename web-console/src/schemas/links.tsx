@@ -11,15 +11,24 @@ export function SubjectLink({ subject, version }: { subject: string; version?: n
   );
 }
 
-/** Links to the versions that have a schema id. */
-export function Usages({ id }: { id: number }) {
-  const { data, error } = useApiQuery(
+const useUsages = (id: number, staleMs?: number) =>
+  useApiQuery(
     ['schema', id],
     (fetch) => api.GET('/schemas/ids/{id}/versions', { params: { path: { id }, query: { deleted: true } }, fetch }),
-    {
-      everyMs: false,
-    },
+    { everyMs: false, staleMs },
   );
+
+/** The version that has a schema id: in the first of these subjects that has one, or else its only one. */
+export function useVersionOfId(id: number, subjects: string[]) {
+  // Every row that scrolls into view asks, so the response is kept.
+  const usages = useUsages(id, 60_000).data ?? [];
+  const own = subjects.flatMap((name) => usages.findLast(({ subject }) => subject === name) ?? []);
+  return own[0] ?? (usages.length === 1 ? usages[0] : undefined);
+}
+
+/** Links to the versions that have a schema id. */
+export function Usages({ id }: { id: number }) {
+  const { data, error } = useUsages(id);
   return (
     <ul>
       {error && <li>{error.message}</li>}

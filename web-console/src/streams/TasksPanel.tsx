@@ -53,7 +53,7 @@ export function TasksPanel({ of: { tasks, members, summary } }: { of: Schema['St
                   <td className="number">{groupDigits(rows)}</td>
                   <td className="number wide-only">{bytes(stateBytes)}</td>
                   <td className="number wide-only">
-                    {eventTimeMs === undefined ? <Unknown /> : formatTime(eventTimeMs).replace(/\.\d+$/, '')}
+                    {eventTimeMs === undefined ? <Unknown /> : formatTime(eventTimeMs)}
                   </td>
                 </tr>
               ))}

@@ -130,7 +130,7 @@ function Replicas({ replicas }: { replicas: Schema['ReplicaDamage'][] }) {
                     (error ? <span className="quiet">Unknown. {error}</span> : <Pill tone="ok">None</Pill>)}
                 </div>
               </td>
-              <td>{scrubbing ? 'Checking…' : scrubbedMs && formatTime(scrubbedMs).replace(/\.\d+$/, '')}</td>
+              <td>{scrubbing ? 'Checking…' : scrubbedMs && formatTime(scrubbedMs)}</td>
             </tr>
           ))}
         </tbody>

@@ -8,16 +8,17 @@ import { AsyncContent } from '../ui/AsyncContent';
 import { Action } from '../ui/Action';
 import { Field, Input, Select } from '../ui/Field';
 import { bytes, groupDigits, plural } from '../ui/numbers';
+import { Panel } from '../ui/Panel';
 import { PlanDialog } from '../ui/PlanDialog';
 import { UnreadNotice } from './UnreadNotice';
 
 const route = getRouteApi('/topics/$topic/settings');
 
 const actions = [
-  ['grow', 'Add partitions…', 'alter'],
-  ['truncate', 'Delete old records…', 'delete'],
-  ['empty', 'Empty topic…', 'delete'],
-  ['delete', 'Delete topic…', 'delete'],
+  ['grow', 'Add partitions…', 'alter', 'More partitions let more consumers share the work. They cannot be removed.'],
+  ['truncate', 'Delete old records…', 'delete', 'Deletes the records of one partition up to an offset.'],
+  ['empty', 'Empty topic…', 'delete', 'Deletes all records, and keeps the topic and its configuration.'],
+  ['delete', 'Delete topic…', 'delete', 'Deletes the topic with its records and its configuration.'],
 ] as const;
 
 export function SettingsTab() {
@@ -44,12 +45,6 @@ export function SettingsTab() {
             change={(text) => void navigate({ search: { q: text }, replace: true })}
           />
         </div>
-        <span className="push" />
-        {actions.map(([id, name, right]) => (
-          <Action key={id} needs={[right, 'topic', topic]} danger={id !== 'grow'} onClick={() => setOpen(id)}>
-            {name}
-          </Action>
-        ))}
       </div>
       <section className="panel" aria-label={`Configuration of ${topic}`}>
         <AsyncContent of={query}>
@@ -58,11 +53,25 @@ export function SettingsTab() {
           )}
         </AsyncContent>
       </section>
+      <Panel title="Changes that cannot be undone" bare>
+        <ul className="topic-actions">
+          {actions.map(([id, name, right, effect]) => (
+            <li key={id}>
+              <span className="quiet">{effect}</span>
+              <Action needs={[right, 'topic', topic]} danger={id !== 'grow'} onClick={() => setOpen(id)}>
+                {name}
+              </Action>
+            </li>
+          ))}
+        </ul>
+      </Panel>
       {edited && (
         <ConfigDialog
           entry={edited}
           source="topic"
-          warning={<UnreadNotice topic={topic} />}
+          warning={(value) => (
+            <UnreadNotice topic={topic} retentionMs={edited.name === 'retention.ms' ? Number(value) : undefined} />
+          )}
           confirm={topic}
           call={(body, dryRun) => (fetch) =>
             api.PATCH('/api/v1/topics/{topic}/configs', { params: { path, query: { dryRun } }, body, fetch })

@@ -3,12 +3,14 @@ import { getRouteApi, Link, Outlet } from '@tanstack/react-router';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { useMissingRight } from '../api/right';
+import { formatConfigValue } from '../config/units';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { duration, plural } from '../ui/numbers';
+import { bytes, duration, plural } from '../ui/numbers';
 import { WaitingReaders } from '../transactions/WaitingReaders';
 import { TopicHealth } from './topicColumns';
+import { useTopicFigures } from './useTopics';
 
 const route = getRouteApi('/topics/$topic');
 
@@ -27,7 +29,7 @@ export function TopicLayout() {
   const query = useApiQuery(['topic', topic], call);
   const mayNotWrite = useMissingRight(['write', 'topic', topic]) !== undefined;
   return (
-    <div className="page fill">
+    <div className="page fill topic">
       <div className="head">
         <h1>{topic}</h1>
         {query.data && <TopicHealth topic={query.data} />}
@@ -50,6 +52,7 @@ export function TopicLayout() {
             ))}
         </div>
       </div>
+      {query.data && <Facts of={query.data} />}
       <WaitingReaders topic={topic} />
       <div className="tab-row">
         <nav className="tabs" aria-label={`Views of ${topic}`}>
@@ -59,36 +62,62 @@ export function TopicLayout() {
             </Link>
           ))}
         </nav>
-        {query.data && (
-          <span className="quiet">
-            {plural(query.data.partitions, 'partition')} × {plural(query.data.replicationFactor, 'replica')}
-            <Contents topic={topic} />
-          </span>
-        )}
       </div>
       <AsyncContent of={query}>{() => <Outlet />}</AsyncContent>
     </div>
   );
 }
 
-/** How many records the topic has, and the age of the newest. */
-function Contents({ topic }: { topic: string }) {
-  const listed = useApiQuery(['topic', topic, 'figures'], (fetch) =>
-    api.GET('/api/v1/topics', { params: { query: { namePrefix: topic, limit: 1, figures: true } }, fetch }),
+/** What the topic holds, and how long it keeps it. What the user may not read is left out. */
+function Facts({ of: { name: topic, partitions, replicationFactor } }: { of: Schema['Topic'] }) {
+  const { records, sizeBytes } = useTopicFigures(topic) ?? {};
+  const configs = useApiQuery(
+    ['topic', topic, 'configs'],
+    (fetch) => api.GET('/api/v1/topics/{topic}/configs', { params: { path: { topic } }, fetch }),
+    { everyMs: 30_000 },
   );
+  const config = (name: string) => configs.data?.items.find((each) => each.name === name)?.value ?? '';
+  const policy = config('cleanup.policy');
+  const limits = ['retention.ms', 'retention.bytes']
+    .map((name) => formatConfigValue(name, config(name)))
+    .filter((limit) => limit !== 'no limit');
   const newest = useApiQuery(
     ['topic', topic, 'newest'],
     (fetch) =>
       api.GET('/api/v1/topics/{topic}/offsets', { params: { path: { topic }, query: { at: 'maxTimestamp' } }, fetch }),
     { everyMs: 15_000 },
   );
-  const records = listed.data?.items[0]?.figures?.records;
   const isKnown = newest.data?.offsets.every(({ problem }) => !problem);
   const ageMs =
     newest.dataUpdatedAt - Math.max(...(newest.data?.offsets.map(({ timestampMs = -Infinity }) => timestampMs) ?? []));
-  if (!records) {
-    return null;
-  }
   const age = ageMs < 60_000 ? 'less than a minute' : duration(ageMs - (ageMs % 60_000));
-  return `, about ${plural(records, 'record')}${isKnown && Number.isFinite(ageMs) && ageMs > -60_000 ? `, the newest ${age} old` : ''}`;
+  return (
+    <p className="topic-facts">
+      <span>
+        {plural(partitions, 'partition')} × {plural(replicationFactor, 'replica')}
+      </span>
+      {Boolean(records) && (
+        <span>
+          about {plural(records ?? 0, 'record')}
+          {isKnown && Number.isFinite(ageMs) && ageMs > -60_000 && `, the newest ${age} old`}
+        </span>
+      )}
+      {sizeBytes !== undefined && (
+        <span>
+          Size <b>{bytes(sizeBytes)}</b>
+        </span>
+      )}
+      {policy.includes('delete') && (
+        <span>
+          Retention <b>{limits.join(' or ') || 'no limit'}</b>
+          {config('retention.bytes') !== '-1' && ' per partition'}
+        </span>
+      )}
+      {policy && (
+        <span>
+          Cleanup <b>{policy.replace(/, ?/, ' and ')}</b>
+        </span>
+      )}
+    </p>
+  );
 }

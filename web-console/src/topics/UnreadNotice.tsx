@@ -1,28 +1,45 @@
 import { AsyncContent } from '../ui/AsyncContent';
 import { duration, plural } from '../ui/numbers';
 import { useReaders } from './useReaders';
+import { useTopicFigures } from './useTopics';
 
-/** Names the groups that can miss records if the topic deletes some. */
-export function UnreadNotice({ topic }: { topic: string }) {
+/** Names the groups that can miss records if the topic deletes some, or those older than `retentionMs`. */
+export function UnreadNotice({ topic, retentionMs = 0 }: { topic: string; retentionMs?: number }) {
+  const all = useTopicFigures(topic)?.groups;
   return (
     <AsyncContent of={useReaders(topic)}>
-      {({ readers, beyond }) => (
-        <>
-          {readers.map(({ group, partitions }) => {
-            const records = partitions.reduce((sum, { lagRecords = 0 }) => sum + lagRecords, 0);
-            const seconds = Math.max(...partitions.map(({ lagSeconds = 0 }) => lagSeconds));
-            return (
-              records > 0 && (
-                <div key={group} className="notice leader">
-                  Group {group} has not read {plural(records, 'record')} yet. The oldest is {duration(1000 * seconds)}{' '}
-                  old.
-                </div>
-              )
-            );
-          })}
-          {beyond > 0 && <div className="notice">The lag of {plural(beyond, 'further group')} was not checked.</div>}
-        </>
-      )}
+      {({ readers, beyond }) => {
+        const unchecked = all === undefined ? beyond : all - readers.length;
+        return (
+          <>
+            {readers.map(({ group, partitions }) => {
+              const records = partitions.reduce((sum, { lagRecords = 0 }) => sum + lagRecords, 0);
+              // An unknown age can be any.
+              const ageMs =
+                1000 *
+                Math.max(
+                  ...partitions.map(({ lagRecords, lagSeconds }) => lagSeconds ?? (lagRecords === 0 ? 0 : Infinity)),
+                );
+              return (
+                records > 0 &&
+                ageMs >= retentionMs && (
+                  <div key={group} className="notice leader">
+                    Group {group} has not read {plural(records, 'record')} yet, and can miss some.
+                    {Number.isFinite(ageMs) && ` The oldest is ${duration(ageMs)} old.`}
+                  </div>
+                )
+              );
+            })}
+            {unchecked > 0 && (
+              <div className="notice leader">
+                {beyond > 0
+                  ? `The lag of ${plural(unchecked, 'further group')} was not checked.`
+                  : `This topic is also read by ${plural(unchecked, 'group')} that you may not describe, whose lag was not checked.`}
+              </div>
+            )}
+          </>
+        );
+      }}
     </AsyncContent>
   );
 }

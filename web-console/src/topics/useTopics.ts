@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { allPages, PAGE_SIZE } from '../api/pages';
 import { api } from '../api/client';
+import { useApiQuery } from '../api/query';
 
 /** Fetches all topics. Large lists take hundreds of kilobytes, so they are refreshed less often. */
 export function useTopics() {
@@ -14,3 +15,9 @@ export function useTopics() {
       ),
   });
 }
+
+/** Only lists have figures. A topic comes first among the names that start with its own. */
+export const useTopicFigures = (topic: string) =>
+  useApiQuery(['topic', topic, 'figures'], (fetch) =>
+    api.GET('/api/v1/topics', { params: { query: { namePrefix: topic, limit: 1, figures: true } }, fetch }),
+  ).data?.items.find(({ name }) => name === topic)?.figures;

@@ -5,10 +5,11 @@ import { api, run, type Schema } from '../api/client';
 const MIN_OPEN_MS = 10_000;
 const MAX_TRANSACTIONS = 20;
 
-/** Transactions that have been open for long and have records in this topic: readers of committed records wait for them. */
-export function useBlockingTransactions(topic: string): Schema['Transaction'][] {
+/** Transactions that have been open for long: readers of committed records wait for them. */
+export function useLongTransactions(enabled = true): Schema['Transaction'][] {
   const { data } = useQuery({
-    queryKey: ['waiting', topic],
+    queryKey: ['waiting'],
+    enabled,
     refetchInterval: 5_000,
     queryFn: async () => {
       const query = { olderThanMs: MIN_OPEN_MS, limit: MAX_TRANSACTIONS };
@@ -23,8 +24,12 @@ export function useBlockingTransactions(topic: string): Schema['Transaction'][] 
         .filter(({ startedAt }) => startedAt !== undefined);
     },
   });
-  return data?.filter(({ partitions = [] }) => partitions.some((one) => one.topic === topic)) ?? [];
+  return data ?? [];
 }
+
+/** Those with records in this topic. */
+export const useBlockingTransactions = (topic: string) =>
+  useLongTransactions().filter(({ partitions = [] }) => partitions.some((one) => one.topic === topic));
 
 /** The partitions of the topic whose readers wait. */
 export const waitingPartitions = (topic: string, transactions: Schema['Transaction'][]) =>

@@ -2,8 +2,10 @@ import 'uplot/dist/uPlot.min.css';
 import { useEffect, useRef } from 'react';
 import uPlot from 'uplot';
 import { useTheme } from '../app/theme';
+import { DURATION_STEPS, durationLabels, ROUND_STEPS } from './axis';
 import { withGaps } from './gaps';
 import { useDark } from './media';
+import { duration } from './numbers';
 
 export interface Line {
   name: string;
@@ -17,6 +19,7 @@ interface ChartProps {
   /** Seconds since 1970. */
   times: number[];
   lines: Line[];
+  /** Formats a value. With `duration`, the axis has steps such as 30 s or 5 min. */
   unit: (value: number) => string;
   height?: number;
   /** Maximum gap between samples, in seconds. The line breaks at larger gaps. While nobody looks, nodes take one every 5 s. */
@@ -37,7 +40,7 @@ function resolveColour(token: string, element: HTMLElement): string {
 }
 
 /** Intervals between the labels of the time axis. */
-const TICK_SECONDS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 180, 300, 600, 1_800, 3_600];
+const TICK_SECONDS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1_800, 3_600];
 
 /** Leaves out the seconds if they are all 0. */
 function timeLabels(ticks: number[]): string[] {
@@ -71,6 +74,7 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
     const ink = resolveColour('--ink-2', element);
     const grid = { stroke: resolveColour('--line', element), width: 1 };
     const axis = { stroke: ink, grid, ticks: { show: false }, font: `11px ${colourOf('--sans')}` };
+    const isDuration = known.current.unit === duration;
     const plot = new uPlot(
       {
         width: element.clientWidth,
@@ -85,7 +89,9 @@ export function Chart({ title, times, lines, unit, height = 150, knownSeconds = 
           {
             ...axis,
             size: (_, labels) => widthOf(labels ?? [], axis.font),
-            values: (_, ticks) => ticks.map((tick) => known.current.unit(tick)),
+            incrs: isDuration ? DURATION_STEPS : ROUND_STEPS,
+            space: 24,
+            values: (_, ticks) => (isDuration ? durationLabels(ticks) : ticks.map((tick) => known.current.unit(tick))),
           },
         ],
         series: [

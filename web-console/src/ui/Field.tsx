@@ -8,7 +8,7 @@ import {
 } from 'react';
 
 /** Connects an input to its label and hint. */
-const Ids = createContext<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>({});
+export const FieldIds = createContext<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>({});
 
 interface FieldProps {
   label: string;
@@ -24,11 +24,11 @@ export function Field({ label, hint, error, children }: FieldProps) {
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
-      <Ids
+      <FieldIds
         value={{ id, 'aria-describedby': hint || error ? hintId : undefined, 'aria-invalid': error ? true : undefined }}
       >
         {children}
-      </Ids>
+      </FieldIds>
       {error ? (
         <p id={hintId} className="invalid" role="alert">
           {error}
@@ -51,7 +51,7 @@ export function Input({ value, change, ...rest }: InputProps) {
       className="input"
       autoComplete="off"
       spellCheck={false}
-      {...useContext(Ids)}
+      {...useContext(FieldIds)}
       value={value}
       onChange={(event) => change(event.target.value)}
       {...rest}
@@ -69,7 +69,7 @@ export function TextArea({ value, change, ...rest }: TextAreaProps) {
     <textarea
       className="input"
       spellCheck={false}
-      {...useContext(Ids)}
+      {...useContext(FieldIds)}
       value={value}
       onChange={(event) => change(event.target.value)}
       {...rest}
@@ -115,7 +115,7 @@ export function Choice<T extends string>({ label, value, options, change }: Choi
 export function Select<T extends string>({ label, value, options, change }: ChoiceProps<T>) {
   return (
     <select
-      {...useContext(Ids)}
+      {...useContext(FieldIds)}
       className="input"
       aria-label={label}
       value={value}

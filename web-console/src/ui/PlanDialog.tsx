@@ -10,8 +10,8 @@ import { ProblemNotice } from './Problem';
 
 interface PlanDialogProps<T> {
   title: string;
-  /** Creates the request for the change or its dry run. */
-  call: (dryRun: boolean) => Call<T | undefined>;
+  /** Creates the request for the change or its dry run. `isConfirmed` says that the plan needs the typed confirmation. */
+  call: (dryRun: boolean, isConfirmed: boolean) => Call<T | undefined>;
   /** Renders the response to the dry run. */
   plan: (response: T) => ReactNode;
   action: string;
@@ -40,7 +40,7 @@ export function PlanDialog<T>({
   children,
 }: PlanDialogProps<T>) {
   const [typed, setTyped] = useState('');
-  const dry = call(true);
+  const dry = call(true, false);
   const command = useCommand(dry);
   const planned = useApiQuery(['plan', command], dry, { everyMs: false, enabled: command !== '' && !isIncomplete });
   const mutation = useApiMutation<T | undefined>((response) => {
@@ -48,31 +48,34 @@ export function PlanDialog<T>({
     done?.(response);
   });
   const confirm = !isDestructive || (planned.data && isDestructive(planned.data)) ? word : undefined;
+  const change = call(false, confirm !== undefined);
   const isPlanned = !isIncomplete && Boolean(planned.data) && !planned.error && !planned.isFetching;
   const isReady = isPlanned && !mutation.isPending && (confirm === undefined || typed === confirm);
   return (
-    <Dialog title={title} close={close} submit={() => isReady && mutation.mutate(call(false))} wide>
+    <Dialog title={title} close={close} submit={() => isReady && mutation.mutate(change)} wide>
       {children}
       {!isIncomplete && (
         <>
           <AsyncContent of={planned}>{(response) => response && plan(response)}</AsyncContent>
-          <Curl of={call(false)} />
+          <Curl of={change} />
         </>
       )}
-      {confirm && (
-        <Field label={`Type ${confirm} to confirm`}>
-          <Input value={typed} change={setTyped} />
-        </Field>
-      )}
-      <ProblemNotice error={mutation.error} />
-      <footer>
-        <button type="button" className="button" onClick={close}>
-          Cancel
-        </button>
-        <button type="submit" className={`button ${confirm ? 'danger' : 'primary'}`} disabled={!isReady}>
-          {action}
-        </button>
-      </footer>
+      <div className="pinned">
+        {confirm && (
+          <Field label={`Type ${confirm} to confirm`}>
+            <Input value={typed} change={setTyped} />
+          </Field>
+        )}
+        <ProblemNotice error={mutation.error} />
+        <footer>
+          <button type="button" className="button" onClick={close}>
+            Cancel
+          </button>
+          <button type="submit" className={`button ${confirm ? 'danger' : 'primary'}`} disabled={!isReady}>
+            {action}
+          </button>
+        </footer>
+      </div>
     </Dialog>
   );
 }

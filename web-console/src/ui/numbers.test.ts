@@ -35,10 +35,11 @@ test('durations have at most two units', () => {
   ]);
 });
 
-test('a time includes the date only for another day', () => {
-  const now = Date.UTC(2026, 0, 2, 12);
-  expect(formatTime(Date.UTC(2026, 0, 2, 3, 4, 5, 6), now)).toBe('03:04:05.006');
-  expect(formatTime('2026-01-01T03:04:05Z', now)).toBe('2026-01-01 03:04:05');
+test('times have one format, whatever their day', () => {
+  expect(formatTime(Date.UTC(2026, 0, 2, 3, 4, 5, 6), 'ms')).toBe('2026-01-02 03:04:05.006');
+  expect(formatTime('2026-01-01T03:04:05Z')).toBe('2026-01-01 03:04:05');
+  expect(formatTime(Date.now())).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/);
+  expect(formatTime(9e18)).toBe('9000000000000000000');
 });
 
 test('one is singular', () => {

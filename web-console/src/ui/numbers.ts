@@ -59,16 +59,18 @@ export function duration(ms: number): string {
 /** Whether milliseconds since 1970 are within the years 1 to 9999, in every zone. */
 export const isDate = (ms: number) => ms > Date.parse('0001-01-02') && ms < Date.parse('9999-12-31');
 
-/** Time of day in UTC with milliseconds, or date and time on another day. Invalid dates are returned unchanged. */
-export function formatTime(at: number | string, now = Date.now()): string {
-  if (!isDate(new Date(at).getTime())) {
-    return String(at);
-  }
-  const text = new Date(at).toISOString();
-  return text.slice(0, 10) === new Date(now).toISOString().slice(0, 10)
-    ? text.slice(11, 23)
-    : `${text.slice(0, 10)} ${text.slice(11, 19)}`;
+/** Date and time in UTC, in seconds or milliseconds. Invalid dates are returned unchanged. */
+export function formatTime(at: number | string, precision: 's' | 'ms' = 's'): string {
+  return isDate(new Date(at).getTime())
+    ? new Date(at)
+        .toISOString()
+        .slice(0, precision === 's' ? 19 : 23)
+        .replace('T', ' ')
+    : String(at);
 }
+
+/** Time of day in UTC with milliseconds, for what has happened in the last minutes. */
+export const formatClock = (at: number | string) => formatTime(at, 'ms').slice(11);
 
 export const plural = (count: number, one: string, many = `${one}s`) =>
   `${groupDigits(count)} ${count === 1 ? one : many}`;

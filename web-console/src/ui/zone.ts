@@ -12,8 +12,8 @@ export const useZone = () => useStored('jofka.zone', zoneOf);
 const shiftToZone = (ms: number, zone: Zone) =>
   zone === 'UTC' || !isDate(ms) ? ms : ms - new Date(ms).getTimezoneOffset() * 60_000;
 
-export const formatTimeIn = (zone: Zone, ms: number, now = Date.now()) =>
-  formatTime(shiftToZone(ms, zone), shiftToZone(now, zone));
+export const formatTimeIn = (zone: Zone, ms: number, precision?: 's' | 'ms') =>
+  formatTime(shiftToZone(ms, zone), precision);
 
 /** Date and time with milliseconds and zone, or the number if it is no date. */
 export function fullTime(zone: Zone, ms: number): string {
