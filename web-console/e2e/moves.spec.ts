@@ -60,7 +60,7 @@ test('a page with unsaved input does not fail over', async ({ page, request }) =
   await request.post(`${url()}/api/v1/lab/nodes/${here}/kill`);
   await found;
   await expect(page.getByText(`Node ${here} has not responded for`)).toBeVisible();
-  await expect(page.getByLabel('Value', { exact: true })).toHaveValue('half a thought');
+  await expect(page.getByLabel('Value', { exact: true })).toHaveText('half a thought');
   await page.keyboard.press('Escape');
   await expect(page.getByText(`Node ${here} stopped responding.`)).toBeVisible();
 });

@@ -169,5 +169,5 @@ test('a filter on a renamed field reads old records as the newest version', asyn
   await expect(page.getByText('1 record not searched')).toBeVisible();
   await page.getByRole('link', { name: 'Read all records as version 2' }).click();
   await expect(page.getByText('Search complete')).toBeVisible();
-  await expect(page.getByRole('cell', { name: /^version 1.*"number":7/ })).toBeVisible();
+  await expect(page.getByRole('cell', { name: /^version 2.*"number":7/ })).toBeVisible();
 });

@@ -108,12 +108,12 @@ export function MessageBar({ search, change, partitions, children }: MessageBarP
       <button
         type="button"
         className="button more-filters"
-        aria-label="More filters"
+        aria-label={folded > 0 ? `More filters ${folded} in use` : 'More filters'}
         aria-expanded={more}
         onClick={() => setMore(!more)}
       >
         <IconFilter size={16} aria-hidden /> <span className="word">Filters</span>
-        {folded > 0 && <span className="count">{folded}</span>}
+        {folded > 0 && <span className="count">{` ${folded}`}</span>}
       </button>
       <IconButton icon={IconKey} name="Look up key" onClick={() => change({ latest: 'yes' })} />
       <IconButton icon={IconUpload} name="Load file" onClick={() => change({ file: 'load' })} />

@@ -57,15 +57,9 @@ export function ViewBar({ topic, listed, selected, copy, deselect }: ViewBarProp
         <IconButton icon={IconSend} name="Send all to a topic…" disabled={!copy} onClick={copy} />
       )}
       <IconButton icon={IconColumns3} name="Columns" onClick={() => setChoosing(true)} />
-      <button
-        type="button"
-        className="button"
-        aria-label="View"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <button type="button" className="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <IconAdjustmentsHorizontal size={16} aria-hidden /> <span className="word">View</span>
-        {changed > 0 && <span className="count">{changed}</span>}
+        {changed > 0 && <span className="count">{` ${changed}`}</span>}
       </button>
       {isOpen && <ViewOptions topic={topic} />}
       {isChoosing && <ColumnsDialog topic={topic} listed={listed} close={() => setChoosing(false)} />}

@@ -171,7 +171,7 @@ function Version({ id, subjects }: { id: number; subjects: string[] }) {
   return (
     <span
       className="decoding pill neutral"
-      title={`Written with schema id ${id}${known ? ` of ${known.subject}` : ''}`}
+      title={`Decoded with schema id ${id}${known ? ` of ${known.subject}` : ''}`}
     >
       {known ? `version ${known.version}` : `id ${id}`}
     </span>

@@ -58,6 +58,23 @@ class EditedRecordsIT {
     }
 
     @Test
+    void anEditIsOneRecordWithTheFieldsAndHeadersOfItsOriginal(@TempDir Path folder) {
+        TypedTopic topic = TypedTopic.create(node.api(), "fields", 1, "'schema.value':'full'");
+        topic.register(
+                "fields-value",
+                "PROTOBUF",
+                "syntax = 'proto3'; message Order { int32 ref = 1; } message Refund { string ref = 1; }");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        cli.feed("{\"ref\":\"a\"}", "produce fields -H trace=1 --message Refund")
+                .ok();
+        assertThat(cli.feed("{}\n{}\n", "produce fields --original 0:0").failed(5), containsString("second record"));
+        cli.feed("{\"ref\":\"100 200\"}", "produce fields --original 0:0 -H fixed=yes")
+                .ok();
+        assertThat(topic.column("value"), contains("{'ref':'a'}", "{'ref':'100 200'}"));
+        assertThat(topic.read("").get(1).findValuesAsText("name"), contains("trace", "fixed"));
+    }
+
+    @Test
     void anEditKeepsTheVersionOfItsOriginal() {
         TypedTopic topic = TypedTopic.create(node.api(), "versions", 1, "'schema.value':'full'");
         String first = "" + topic.register("-value", order(""));

@@ -78,6 +78,43 @@ class FilesIT {
     }
 
     @Test
+    void aPointIsNotGuessedAgainstTheRestOfTheInput(@TempDir Path folder) throws IOException {
+        TypedTopic topic = TypedTopic.create(node.api(), "points", 1, "");
+        topic.register(
+                "points-value",
+                "PROTOBUF",
+                "syntax = 'proto3'; message A { double unit_price = 1; repeated double more = 2; }");
+        EmbeddedCli cli = new EmbeddedCli(node.rest(), folder);
+        assertThat(
+                cli.feed("{\"unitPrice\":\"12,50\"}\n", "produce points").failed(5),
+                containsString("--decimal-separator"));
+        String comma = "produce points --decimal-separator comma";
+        assertThat(cli.feed("{\"more\":[\"1.250\"]}\n", comma).failed(5), containsString("'more'"));
+        cli.feed("{\"unitPrice\":\"1.250\"}\n", comma).ok();
+        assertThat(topic.read("").findValue("value").elements().next().asDouble(), is(1250.0));
+
+        TypedTopic.create(node.api(), "german", 1, "")
+                .register(
+                        "-value",
+                        order(",{'name':'day','type':{'type':'int','logicalType':'date'}}")
+                                .replace("'n','type':'int'", "'n','type':'double'"));
+        Files.writeString(folder.resolve("rows.csv"), "n,day\n1.250,31.01.2026\n");
+        assertThat(cli.run("produce german -f csv DIR/rows.csv").failed(5), containsString("1.250 or 1250"));
+    }
+
+    @Test
+    void theColumnOfANestedMemberIsRejected() {
+        TypedTopic topic = TypedTopic.create(node.api(), "nested", 1, "");
+        topic.register(
+                "nested-value",
+                "JSON",
+                "{'type':'object','properties':{'id':{'type':'string'},'customer':{'type':'object'}}}");
+        assertThat(
+                load(node.api(), "nested", "id,customer.name\n1,Ann\n").text(),
+                containsString("a member of the field"));
+    }
+
+    @Test
     void aCommandThatIsResumedStoresNothingTwice(@TempDir Path folder) throws IOException {
         TypedTopic topic = TypedTopic.create(node.api(), "resumed", 1, "");
         Files.writeString(folder.resolve("a.txt"), "a\n");

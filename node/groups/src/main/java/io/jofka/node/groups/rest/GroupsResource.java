@@ -1,6 +1,5 @@
 package io.jofka.node.groups.rest;
 
-import jakarta.ws.rs.BeanParam;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Group;
 import io.jofka.api.model.GroupFigures;
@@ -29,6 +28,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -103,7 +103,7 @@ public final class GroupsResource {
                 described(slice.items(), figures), slice.nextPageToken().orElse(null), slice.total());
     }
 
-        /** The parameters that add figures to a list. */
+    /** The parameters that add figures to a list. */
     public static final class WantedFigures {
         @QueryParam("figures")
         @DefaultValue("false")

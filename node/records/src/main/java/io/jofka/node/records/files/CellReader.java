@@ -1,5 +1,8 @@
 package io.jofka.node.records.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.CaseFormat;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -33,9 +36,14 @@ import org.jspecify.annotations.Nullable;
  * Otherwise it throws {@link InvalidFile}. A cell without a reading stays as it is, for the schema to reject. Not thread-safe.
  */
 final class CellReader {
-    private static final Set<String> TRUE = Set.of("true", "1", "yes", "wahr", "vrai", "verdadero");
-    private static final Set<String> FALSE = Set.of("false", "0", "no", "falsch", "faux", "falso");
+    private static final Set<String> TRUE = Set.of("true", "1", "yes", "wahr", "ja", "vrai", "oui", "verdadero", "sí");
+    private static final Set<String> FALSE = Set.of("false", "0", "no", "falsch", "nein", "faux", "non", "falso");
     private static final Pattern PLAIN_LITERAL = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?|true|false");
+
+    /** Text that the schema reads with a decimal point, although the point may separate thousands. */
+    private static final Pattern GROUPED_STRING = Pattern.compile("\"-?[1-9]\\d{0,2}\\.\\d{3}\"");
+
+    private static final Pattern DOTTED_DATE = Pattern.compile("\\d\\d?\\.\\d\\d?\\.");
 
     private final Columns columns;
     private final FileOptions.Notation given;
@@ -47,6 +55,9 @@ final class CellReader {
     private final Map<String, Set<Enum<?>>> needed = new HashMap<>();
 
     private boolean hasScanned;
+
+    /** Most countries that write such dates have decimal commas. */
+    private boolean hasDottedDates;
 
     CellReader(Columns columns, FileOptions.Notation given, @Nullable Consumer<CellReader> scan) {
         this.columns = columns;
@@ -89,7 +100,7 @@ final class CellReader {
 
     /** Rewrites the strings that a JSON object has in place of numbers, booleans and times, as exports of tables do. */
     byte[] readMembers(byte[] json) {
-        if (json[0] != '{' || columns.types().values().stream().allMatch(Columns.Type.OTHER::equals)) {
+        if (json[0] != '{' || columns.types().isEmpty()) {
             return json;
         }
         JsonScanner scanner = new JsonScanner(json, 0, json.length, RawJson.MAX_DEPTH);
@@ -99,14 +110,21 @@ final class CellReader {
             scanner.expect('{');
             for (boolean more = !scanner.take('}'); more; more = scanner.more('}')) {
                 scanner.name();
-                String field = JsonText.string(scanner.text());
+                String field = fieldOf(JsonText.string(scanner.text()));
                 Columns.Type type = columns.types().getOrDefault(field, Columns.Type.OTHER);
                 boolean isCell = scanner.peek() == '"' && type != Columns.Type.OTHER;
+                boolean isNested = scanner.peek() == '{' || scanner.peek() == '[';
                 int start = scanner.position();
                 scanner.value();
-                if (isCell) {
-                    String text =
-                            read(field, RawJson.string(Arrays.copyOfRange(json, start, scanner.position())), true);
+                if (isNested && given.decimalSeparator() == NumberCells.Separator.COMMA) {
+                    InvalidFile.throwIf(
+                            GROUPED_STRING
+                                    .matcher(new String(json, start, scanner.position() - start, UTF_8))
+                                    .find(),
+                            "The member '" + field
+                                    + "' contains a text such as 1.250, but ?decimalSeparator applies only to the members at the top.");
+                } else if (isCell) {
+                    String text = member(field, RawJson.string(Arrays.copyOfRange(json, start, scanner.position())));
                     boolean isLiteral = (type == Columns.Type.NUMBER || type == Columns.Type.BOOLEAN)
                             && PLAIN_LITERAL.matcher(text).matches();
                     var _ = isLiteral
@@ -119,6 +137,26 @@ final class CellReader {
             return json;
         }
         return copied == 0 ? json : RawJson.bytes(out.raw(json, copied, json.length));
+    }
+
+    /** Protobuf also takes {@code unitPrice} for {@code unit_price}. */
+    private String fieldOf(String member) {
+        return columns.isJsonSchema() || columns.types().containsKey(member)
+                ? member
+                : CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_UNDERSCORE, member);
+    }
+
+    private String member(String field, String text) {
+        String read = read(field, text, true);
+        if (given.isPart()
+                && given.decimalSeparator() == null
+                && columns.types().get(field) == Columns.Type.NUMBER) {
+            // a later part would not know that this one has shown what 1.250 means
+            InvalidFile.throwIf(
+                    NumberCells.readings(text).keySet().equals(Set.of(NumberCells.Separator.COMMA)),
+                    describe(field, text) + " has a decimal comma. In a stream, that needs ?decimalSeparator=comma.");
+        }
+        return read;
     }
 
     private String number(String field, String cell, boolean suggestsPoint) {
@@ -170,6 +208,7 @@ final class CellReader {
 
     private LocalDate date(String field, String cell, TimeCells.Parts parts) {
         Map<TimeCells.Order, LocalDate> dates = parts.dates();
+        hasDottedDates |= DOTTED_DATE.matcher(cell).lookingAt();
         boolean showsOrder = !parts.hasShortYear()
                 && (dates.containsKey(TimeCells.Order.YMD) || !cell.matches("\\d\\d?[-/]\\d\\d?[-/].*"));
         if (showsOrder || (scan == null && (given.dateOrder() != null || parts.hasShortYear()))) {
@@ -188,7 +227,7 @@ final class CellReader {
                         + ". Add ?dateOrder=dmy or ?dateOrder=mdy."));
     }
 
-    /** @param usual applies if no cell of the file needs another reading */
+    /** @param usual applies if no cell of the file needs or suggests another reading */
     private <K extends Enum<K>, V> Optional<V> choose(String field, Map<K, V> readings, Optional<K> usual) {
         V first = readings.values().iterator().next();
         if (scan == null && readings.size() == 1) {
@@ -201,6 +240,7 @@ final class CellReader {
             CellReader other = new CellReader(columns, given, null);
             scan.accept(other);
             needed.putAll(other.needed);
+            hasDottedDates |= other.hasDottedDates;
         }
         List<K> possible = readings.keySet().stream()
                 .filter(needed.getOrDefault(field, Set.of())::contains)
@@ -211,7 +251,7 @@ final class CellReader {
                     .toList();
         }
         return (possible.isEmpty()
-                        ? usual
+                        ? usual.filter(_ -> !hasDottedDates)
                         : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.<K>empty())
                 .map(readings::get);
     }

@@ -62,6 +62,9 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
             }
             InvalidFile.throwIf(
                     !dropped.contains(column) && fields.contains(field), "Two columns would be named '" + field + "'.");
+            if (!dropped.contains(column) && !schema.types().containsKey(field)) {
+                requireTopLevel(field, schema, notes);
+            }
             fields.add(dropped.contains(column) ? null : field);
         }
         if (!matched.isEmpty()) {
@@ -69,6 +72,18 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
                     + Parameters.abbreviate(String.join(", ", matched)) + ".");
         }
         return fields;
+    }
+
+    /** A saved file can have columns that are no members at the top of its values. */
+    private static void requireTopLevel(String column, Columns schema, Consumer<String> notes) {
+        String parent = column.replaceFirst("\\..*", "");
+        InvalidFile.throwIf(
+                schema.types().containsKey(parent),
+                "The column '" + column + "' is a member of the field '" + parent
+                        + "'. Give that field as JSON in one column, as ?columns=" + parent + " saves it.");
+        if (CsvPrinter.PROPERTIES.contains(column)) {
+            notes.accept("The column " + column + " becomes a member of the values; ?drop leaves it out.");
+        }
     }
 
     /** A JSON Schema accepts other columns beside its properties, so only their case may differ. */

@@ -75,6 +75,12 @@ final class CsvRecords implements FileRecords {
                 if (cell == null) {
                     out.ascii("null");
                 } else {
+                    if (cell.isEmpty()
+                            && options.mapping().nulls().isEmpty()
+                            && reader.columns().types().containsKey(field)) {
+                        notes.accept(
+                                "Empty cells become empty text, or the default of their field. To store null instead, add ?null with an empty text.");
+                    }
                     out.string(reader.read(field, cell, table.delimiter() == ','));
                 }
             }

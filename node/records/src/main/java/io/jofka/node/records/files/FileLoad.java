@@ -9,8 +9,6 @@ import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.schema.RecordEncoder;
-import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import java.io.EOFException;
 import java.io.IOException;
@@ -87,7 +85,7 @@ final class FileLoad {
     Optional<Problem> check(boolean hasMore, long maxRecords) {
         try {
             if (hasMore) {
-                file.cutAfterWholeRecords();
+                file.cutAfterWholeRecords(produce.original().isPresent());
             }
             return hasMore && file.length() == 0 ? Optional.empty() : checkRecords(maxRecords);
         } catch (InvalidFile invalid) {
@@ -110,6 +108,10 @@ final class FileLoad {
         List<String> messages = new ArrayList<>(completion.possibleMessages());
         boolean encodes = false;
         for (FileRecord record = all.next(); record != null; record = count < maxRecords ? all.next() : null) {
+            if (count > 0 && produce.original().isPresent()) {
+                count = 0;
+                throw new InvalidFile("This is a second record, but ?original is for the edit of one.");
+            }
             FileRecord.Part value = value(record, cells);
             RecordFields fields = completion.fields(record, value);
             prepare(fields, value);
@@ -146,11 +148,18 @@ final class FileLoad {
             produce.prepare(fields);
         } catch (ProblemException rejected) {
             Problem problem = rejected.problem();
-            
+
             boolean isAboutValue = problem.detail().startsWith("Invalid value");
-            String advice = isAboutValue && value.kind() == FileRecord.Kind.STORED
-                    ? " A dump is stored byte for byte; ?format=values encodes plain JSON."
-                    : isAboutValue ? completion.adviceWithoutSchema() : "";
+            String advice = !isAboutValue
+                    ? ""
+                    : switch (value.kind()) {
+                        case STORED -> " A dump is stored byte for byte; ?format=values encodes plain JSON.";
+                        case ROW ->
+                            problem.detail().contains("Unknown field")
+                                    ? " ?drop leaves a column out, and ?rename gives it another name."
+                                    : "";
+                        case TEXT, PLAIN, DECODED -> completion.adviceWithoutSchema();
+                    };
             throw new ProblemException(Problem.of(
                     problem.fault(),
                     problem.detail()

@@ -43,11 +43,12 @@ record FileOptions(
             @Nullable List<String> columns,
             boolean hasQuotes) {}
 
-    /** How cells have numbers and times. */
+    /** How cells have numbers and times, and whether the request has only a part of a stream. */
     record Notation(
             NumberCells.@Nullable Separator decimalSeparator,
             TimeCells.@Nullable Order dateOrder,
-            @Nullable ZoneId timeZone) {}
+            @Nullable ZoneId timeZone,
+            boolean isPart) {}
 
     /** Throws a problem for parameters that are invalid or would have no effect. */
     static FileOptions of(Parameters params, String mediaType) {
@@ -88,7 +89,8 @@ record FileOptions(
                                 "dateOrder",
                                 text -> TimeCells.Order.valueOf(text.toUpperCase(Locale.ROOT)),
                                 "dmy, mdy or ymd"),
-                        parse(params, "timeZone", ZoneId::of, "a zone such as UTC, Europe/Berlin or +01:00")),
+                        parse(params, "timeZone", ZoneId::of, "a zone such as UTC, Europe/Berlin or +01:00"),
+                        !params.text("part").orElse("whole").equals("whole")),
                 params.integer("firstLine", 1, Long.MAX_VALUE / 2, 1L));
     }
 

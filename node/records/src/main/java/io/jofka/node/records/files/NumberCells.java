@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads numbers as spreadsheets show them, such as 19,90 and 1,250.00. */
 final class NumberCells {
@@ -35,7 +36,7 @@ final class NumberCells {
             return Map.of(Separator.POINT, cell, Separator.COMMA, cell);
         }
         boolean isDebit = cell.startsWith("(") && cell.endsWith(")");
-        String text = isDebit ? "-" + cell.substring(1, cell.length() - 1) : cell;
+        String text = isDebit || cell.endsWith("-") ? "-" + cell.substring(isDebit ? 1 : 0, cell.length() - 1) : cell;
         Map<Separator, String> readings = new EnumMap<>(Separator.class);
         for (Separator separator : Separator.values()) {
             Matcher parts = separator.number.matcher(text);
@@ -46,10 +47,18 @@ final class NumberCells {
                                 + (parts.group("whole").isEmpty()
                                         ? "0"
                                         : CharMatcher.inRange('0', '9').retainFrom(parts.group("whole")))
-                                + (parts.group("fraction") == null ? "" : "." + parts.group("fraction"))
+                                + fraction(parts.group("fraction"), separator)
                                 + Objects.requireNonNullElse(parts.group("exponent"), ""));
             }
         }
         return readings;
+    }
+
+    /** Without the last zero of 1,250, a schema does not take the point for a separator of thousands again. */
+    private static String fraction(@Nullable String digits, Separator separator) {
+        if (digits == null) {
+            return "";
+        }
+        return "." + (separator == Separator.COMMA && digits.matches("\\d\\d0") ? digits.substring(0, 2) : digits);
     }
 }

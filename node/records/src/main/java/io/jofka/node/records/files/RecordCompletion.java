@@ -19,6 +19,7 @@ import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the records of a file into those of its topic, with the parameters that apply to all of them. Not thread-safe. */
@@ -50,7 +51,15 @@ final class RecordCompletion {
         partitions = new DumpPartitions(
                 images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
         key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
-        headers = params.all("header").stream().map(RecordCompletion::header).toList();
+        List<RecordHeader> added =
+                params.all("header").stream().map(RecordCompletion::header).toList();
+        headers = Stream.concat(
+                        produce.original().filter(_ -> !added.isEmpty()).stream()
+                                .flatMap(original -> original.headers().stream())
+                                .filter(kept -> added.stream()
+                                        .noneMatch(one -> one.name().equals(kept.name()))),
+                        added.stream())
+                .toList();
         partition = params.integer("partition", 0, Integer.MAX_VALUE, -1);
         sendsTombstones = params.flag("tombstones").orElse(false);
         schemaId = params.integer("valueSchemaId", 0, Integer.MAX_VALUE, RecordEncoder.DEFAULT_SCHEMA);
@@ -81,7 +90,7 @@ final class RecordCompletion {
                 || produce.encoder(RecordPart.VALUE).isTyped();
     }
 
-        /** A sentence to add to the problem of a value; empty if the topic requires its schema. */
+    /** A sentence to add to the problem of a value; empty if the topic requires its schema. */
     String adviceWithoutSchema() {
         RecordEncoder values = produce.encoder(RecordPart.VALUE);
         return values.isTyped() && !values.isRequired() ? " To store it without the schema, add ?encode=false." : "";
@@ -90,7 +99,10 @@ final class RecordCompletion {
     /** The fields of the values. A schema that cannot be used has none; encoding a record tells why. */
     Columns columns() {
         try {
-            return encodesValues() ? produce.encoder(RecordPart.VALUE).columns(schemaId, message) : Columns.NONE;
+            RecordEncoder values = produce.encoder(RecordPart.VALUE);
+            return produce.original()
+                    .map(original -> original.columns(values, schemaId, message))
+                    .orElseGet(() -> encodesValues() ? values.columns(schemaId, message) : Columns.NONE);
         } catch (InvalidValue unusable) {
             return Columns.NONE;
         }

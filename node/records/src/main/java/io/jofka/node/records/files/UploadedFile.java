@@ -42,8 +42,8 @@ final class UploadedFile {
     }
 
     /** For a part of a stream: leaves out what the next part may continue. That is everything of tables, arrays and packed files. */
-    void cutAfterWholeRecords() throws IOException {
-        if (format == FileFormat.WHOLE || isPackedOrWide()) {
+    void cutAfterWholeRecords(boolean isOneRecord) throws IOException {
+        if (isOneRecord || format == FileFormat.WHOLE || isPackedOrWide()) {
             length = 0;
             return;
         }

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +77,11 @@ public final class ChunkedProduce {
 
     public RecordEncoder encoder(RecordPart part) {
         return encoding.encoder(part);
+    }
+
+    /** The record of which the request is an edit. */
+    public Optional<OriginalRecord> original() {
+        return call.encoding().original();
     }
 
     /** See {@link SchemaChoices#olderSchema}. */

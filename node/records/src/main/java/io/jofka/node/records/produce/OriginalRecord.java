@@ -1,6 +1,7 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.DeadLetterOrigin;
@@ -12,6 +13,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -19,6 +21,7 @@ import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The stored record that a request sends again after an edit. The new record keeps its format, schema, message, key bytes,
  * headers and partition, unless the request changes them or the target does not accept them. Immutable.
  */
-final class OriginalRecord {
+public final class OriginalRecord {
     private static final Pattern ADDRESS = Pattern.compile("(?:([^:]+):)?(\\d{1,9}):(\\d{1,18})");
 
     private record Decoded(
@@ -84,6 +87,21 @@ final class OriginalRecord {
                 partition,
                 records.require(
                         TopicLookup.find(images, topic), partition, Long.parseLong(parts.group(3)), "?original"));
+    }
+
+    public List<RecordHeader> headers() {
+        return record.headers();
+    }
+
+    /** The fields of an edited value, unless the request names another schema or message. Text that stays text has none. */
+    public Columns columns(RecordEncoder encoder, int schemaId, @Nullable String message) {
+        Decoded before = decoded.get(RecordPart.VALUE);
+        boolean namesId = schemaId != RecordEncoder.DEFAULT_SCHEMA;
+        if (before == null) {
+            return namesId || encoder.isRequired() ? encoder.columns(schemaId, message) : Columns.NONE;
+        }
+        return encoder.columns(
+                namesId ? schemaId : before.schemaId(), namesId || message != null ? message : before.message());
     }
 
     /**

@@ -92,6 +92,10 @@ public final class RequestEncoding implements AutoCloseable {
     }
 
     /** Makes all records edits of this one. */
+    Optional<OriginalRecord> original() {
+        return Optional.ofNullable(original);
+    }
+
     void setOriginal(OriginalRecord record) {
         original = record;
     }

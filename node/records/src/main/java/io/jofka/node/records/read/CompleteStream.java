@@ -95,7 +95,8 @@ public final class CompleteStream implements RecordSink {
         } else if (failed.isPresent()) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
-                    "This format needs a filter that works on every record; JSON and NDJSON count those on which it fails. "
+                    "This format needs a filter that works on every record; pages and NDJSON streams count those on which it fails, "
+                            + "and skipFailed=true leaves them out of a file. "
                             + failed.get().firstFailure());
         }
     }

@@ -19,7 +19,8 @@ class CellReaderTest {
         FileOptions.Notation notation = new FileOptions.Notation(
                 option.matches("POINT|COMMA") ? NumberCells.Separator.valueOf(option) : null,
                 option.matches("[DMY]{3}") ? TimeCells.Order.valueOf(option) : null,
-                option.contains("/") ? ZoneId.of(option) : null);
+                option.contains("/") ? ZoneId.of(option) : null,
+                false);
         return new CellReader(
                         new Columns(Map.of("c", type), false),
                         notation,
@@ -35,11 +36,12 @@ class CellReaderTest {
         NUMBER; 1 250,5; ''; 1250.5
         NUMBER; 12,50,000; ''; 1250000
         NUMBER; (12.50); ''; -12.50
-        NUMBER; 0,250; ''; 0.250
+        NUMBER; 0,250; ''; 0.25
+        NUMBER; 12.25-; ''; -12.25
         NUMBER; 1.250|19,90; ''; 1250
         NUMBER; 1.250|7|19.9; ''; 1.250
         NUMBER; 1,250; POINT; 1250
-        NUMBER; 1,250; COMMA; 1.250
+        NUMBER; 1,250; COMMA; 1.25
         NUMBER; 01067; ''; 01067
         NUMBER; 1,2,3; ''; 1,2,3
         NUMBER; 12 %; ''; 12 %

@@ -1,7 +1,5 @@
 package io.jofka.node.rest.resource;
 
-import java.lang.reflect.Field;
-import jakarta.ws.rs.BeanParam;
 import com.google.common.primitives.Ints;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.node.rest.OpenApiContract;
@@ -9,6 +7,7 @@ import io.jofka.node.rest.OpenApiContract.Operation;
 import io.jofka.node.rest.OpenApiContract.QuerySchema;
 import io.jofka.node.rest.OperationMatch;
 import io.jofka.node.rest.Parameters;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.NotFoundException;
@@ -20,6 +19,7 @@ import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.FeatureContext;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
@@ -60,7 +60,7 @@ public final class DeclaredParameters implements DynamicFeature {
         context.register(new Validation(operation, types));
     }
 
-        private static void declare(
+    private static void declare(
             Operation operation, AnnotatedElement element, Class<?> type, Map<String, Class<?>> types) {
         QueryParam query = element.getAnnotation(QueryParam.class);
         if (query != null) {
