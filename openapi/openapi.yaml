@@ -429,7 +429,8 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/DryRun'}
         - {$ref: '#/components/parameters/DeadLetterOf'}
-        - {name: anyOrigin, in: query, description: "Also copy dead letters that came from other topics than the target", schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/ReaderVersion'}
+        - {name: anyOrigin, in: query, description: "Also copy dead letters that came from other topics than the target. By default only if records names them", schema: {type: boolean}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CopySpec'}}}}
       responses:
         '200':
@@ -474,7 +475,7 @@ paths:
         - {name: header, in: query, description: "NAME=VALUE adds a header to all records", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
         - {name: tombstones, in: query, description: "Store empty values as tombstones", schema: {type: boolean}}
         - {name: valueSchemaId, in: query, description: "Encode the values with this schema", schema: {type: integer, format: int32, minimum: 0}}
-        - {name: valueMessage, in: query, description: "Protobuf message of the values. Required if all values fit several", schema: {type: string, minLength: 1, maxLength: 1000}}
+        - {name: valueMessage, in: query, description: "Protobuf message of the values. Required if a value fits several", schema: {type: string, minLength: 1, maxLength: 1000}}
         - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
         - {$ref: '#/components/parameters/Original'}
         - {$ref: '#/components/parameters/KeyVersion'}
@@ -502,7 +503,7 @@ paths:
       summary: Save a topic, a search or selected records as CSV or JSON lines
       description: |
         Streams the committed records that exist now, decoded unless `raw` is true. The response is complete or fails: with a
-        problem or, once it has begun, with a broken connection.
+        problem or, once it has begun, with a broken connection. To get pages, use `readTopic`.
       parameters:
         - {name: type, in: query, description: "By default CSV, or what Accept asks for", schema: {type: string, enum: [csv, json]}}
         - {name: raw, in: query, description: "Save the stored bytes, as a dump that loads again", schema: {type: boolean, default: false}}
@@ -531,7 +532,7 @@ paths:
           description: The file
           headers: {Jofka-Missing-Columns: {description: "Indexes of the columns that some of the first values lack, from 0", schema: {type: string}}}
           content: {text/csv: {schema: {type: string, format: binary}}}
-          x-other-content: {application/x-ndjson: {schema: {type: string, format: binary}}}
+          x-other-content: {application/x-ndjson: {schema: {type: string, format: binary}, x-item-schema: {$ref: '#/components/schemas/LogRecord'}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/schemas:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
@@ -5820,7 +5821,6 @@ components:
         deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
         withdrawn: {type: boolean, description: "Whether an imported version is withdrawn"}
         parentVersion: {type: integer, format: int32, description: "The version that was the newest when this one was registered, or 0. Absent if that is the one before"}
-        warnings: {type: array, items: {type: string}, description: "Present after a registration if plain JSON in a typed topic will not use this version for some or all records"}
       example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
     SchemaContent:
       type: object

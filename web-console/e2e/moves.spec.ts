@@ -36,7 +36,7 @@ test('a page fails over when its node is killed', async ({ page, request }) => {
 
   await page.getByRole('link', { name: 'Topics' }).first().click();
   await page.getByRole('link', { name: topic }).click();
-  await page.getByRole('button', { name: 'Live', exact: true }).click();
+  await page.getByLabel('Start position').selectOption('Live');
   await expect(page.getByText('Following')).toBeVisible();
   await produce(request, topic, [{ value: 'written afterwards' }]);
   await expect(page.getByText('written afterwards')).toBeVisible();

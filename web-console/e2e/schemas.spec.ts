@@ -82,7 +82,7 @@ test('produce, resend, load, save and look up typed records without losing a dig
     await page.keyboard.press('Escape');
   };
   await open(page, `/topics/${topic}/messages?produce=yes`);
-  await expect(value).toHaveValue(/"total": /);
+  await expect(value).toContainText(/"total": /);
   await page.getByLabel('Key', { exact: true }).fill('o-1');
   await value.fill('{"id":1,"total":true}');
   await button(page, 'Produce').click();
@@ -91,7 +91,7 @@ test('produce, resend, load, save and look up typed records without losing a dig
   await button(page, 'Produce').click();
   await button(page, 'partition 0, offset 0').click();
   await button(page, 'Edit and resend…').click();
-  await expect(value).toHaveValue(/"id": 9007199254740993/);
+  await expect(value).toContainText(/"id": 9007199254740993/);
   await button(page, 'Produce').dblclick();
   await button(page, 'partition 0, offset 1').click();
   await expect(page.getByRole('heading', { name: 'Partition 0, offset 1' })).toBeVisible();

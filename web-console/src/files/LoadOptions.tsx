@@ -1,5 +1,5 @@
 import { Checkbox, Field, Input, Select } from '../ui/Field';
-import { type LoadQuery, labels } from './load';
+import { EMPTY_IS_NULL, type LoadQuery, labels } from './load';
 
 const formats = [
   ['csv', 'CSV or TSV'],
@@ -66,6 +66,12 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
   );
   const isTable = format === 'csv';
   const isDump = format === 'json' || (isTable && columns.length === 0);
+  const nullText = query.null?.find(Boolean) ?? '';
+  const isEmptyNull = query.null?.includes('') ?? false;
+  const setNulls = (text: string, includesEmpty: boolean) => {
+    const nulls = [...(text ? [text] : []), ...(includesEmpty ? [''] : [])];
+    set({ null: nulls.length > 0 ? nulls : undefined });
+  };
   return (
     <>
       <div className="pair">
@@ -121,9 +127,12 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
                 <Input value={query.columns ?? ''} change={(names) => set({ columns: names || undefined })} />
               </Field>
               <Field label={labels.null} hint="Cells with this text have no value, such as NULL">
-                <Input value={query.null?.[0] ?? ''} change={(text) => set({ null: text ? [text] : undefined })} />
+                <Input value={nullText} change={(text) => setNulls(text, isEmptyNull)} />
               </Field>
             </div>
+            <Checkbox checked={isEmptyNull} change={(chosen) => setNulls(nullText, chosen)}>
+              {EMPTY_IS_NULL}
+            </Checkbox>
             <Checkbox checked={query.quotes === false} change={(isText) => set({ quotes: isText ? false : undefined })}>
               {labels.quotes}
             </Checkbox>

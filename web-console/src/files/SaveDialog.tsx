@@ -81,7 +81,7 @@ export default function SaveDialog({ search, selected, listed, close }: SaveDial
     spreadsheet: type === 'csv' || undefined,
     columns: format === 'csv' ? columns.replace(/\s*,\s*/g, ',') : undefined,
     ...schemaFormatsOf(view),
-    readerVersion: (search.preview as { readerVersion?: string } | undefined)?.readerVersion,
+    readerVersion: search.preview?.readerVersion,
     ...(scope === 'selection' ? { records: rangesOf(selected) } : ({ isolation: 'readCommitted' } as const)),
     ...(scope === 'search' && { ...filters, skipFailed: skipFailed || undefined }),
   } as const;

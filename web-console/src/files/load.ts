@@ -34,7 +34,7 @@ export const labels = {
   headerLine: 'Header line',
   columns: 'Column names',
   quotes: 'Quotes are text',
-  null: 'Empty value',
+  null: 'Text for no value',
   decimalSeparator: 'Decimal separator',
   dateOrder: 'Date order',
   timeZone: 'Time zone',
@@ -44,9 +44,12 @@ export const labels = {
   encode: 'Value schema',
 } as const;
 
+export const EMPTY_IS_NULL = 'Empty cells have no value';
+
 /** A message of the node with fields in place of its parameters. */
 export function withLabels(message: string): string {
   return message
+    .replace('add ?null with an empty text', `choose “${EMPTY_IS_NULL}”`)
     .replace(/\b([Aa])dd (?=\?)/g, (_, first) => (first === 'A' ? 'Set ' : 'set '))
     .replace(/(?<=^|[ (])\?(\w+)(?:=([\w-]+))?/g, (whole, name: string, value = '') => {
       const label = (labels as Record<string, string | undefined>)[name];

@@ -43,9 +43,11 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
     .map(({ partition, offset }) => ({ partition, offset }));
 
   const others = skipped.map(({ partition, offset }) => `partition != ${partition} || offset != ${offset}`);
-  const query = isSelection
-    ? {}
-    : { ...copyQuery(search, ...others), ...schemaFormatsOf(view), anyOrigin: !isOnlyOrigin || undefined };
+  const readerVersion = search.preview?.readerVersion;
+  const query = {
+    ...(!isSelection && { ...copyQuery(search, ...others), ...schemaFormatsOf(view), readerVersion }),
+    anyOrigin: !isOnlyOrigin,
+  };
   const request = { topic, query, body: { target, keepPartitions, ...(isSelection && { records }) } };
   const { copied, isRunning, error, start, stop, reset } = useCopy(request);
   const isRejected = error instanceof Failure && error.problem?.retriable === false;
@@ -87,7 +89,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
         />
       </Field>
       <fieldset className="stack" disabled={isRunning || hasBegun} onChange={reset}>
-        {!isSelection && target !== topic && (hasOrigins || !isOnlyOrigin || Boolean(copied?.otherOrigins)) && (
+        {target !== topic && (hasOrigins || !isOnlyOrigin || Boolean(copied?.otherOrigins)) && (
           <Checkbox checked={isOnlyOrigin} change={setOnlyOrigin}>
             Leave out dead letters of other topics than {target || 'the target'}
           </Checkbox>

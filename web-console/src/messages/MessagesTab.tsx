@@ -83,6 +83,7 @@ function Messages({ topic }: { topic: string }) {
     });
   };
   const canCopy = selected.size > 0 || (place.kind !== 'live' && listed.length > 0);
+  const shown = { ...read, preview: { ...preview, readerVersion: search.readerVersion } };
   return (
     <>
       <MessageBar search={search} change={change} partitions={described.data?.partitions ?? 0}>
@@ -109,11 +110,7 @@ function Messages({ topic }: { topic: string }) {
             listing={listing}
           />
         ) : (
-          <Browse
-            search={{ ...read, preview: { ...preview, readerVersion: search.readerVersion } }}
-            listing={listing}
-            produce={() => change({ produce: 'yes' })}
-          />
+          <Browse search={shown} listing={listing} produce={() => change({ produce: 'yes' })} />
         )}
         {search.record && (
           <RecordPanel
@@ -131,7 +128,7 @@ function Messages({ topic }: { topic: string }) {
         {search.file === 'load' && <LoadDialog topic={topic} close={() => change({ file: undefined })} />}
         {search.file === 'save' && (
           <SaveDialog
-            search={{ ...read, preview }}
+            search={shown}
             selected={[...selected.values()]}
             listed={listed}
             close={() => change({ file: undefined })}
@@ -142,7 +139,7 @@ function Messages({ topic }: { topic: string }) {
         <ProduceDialog topic={topic} close={() => change({ produce: undefined })} open={openProduced} />
       )}
       {edited && <ResendDialog topic={topic} record={edited} close={() => setEdited(undefined)} open={openProduced} />}
-      {copied && <CopyDialog search={read} selected={copied} listed={listed} close={() => setCopied(undefined)} />}
+      {copied && <CopyDialog search={shown} selected={copied} listed={listed} close={() => setCopied(undefined)} />}
     </>
   );
 }

@@ -9,7 +9,8 @@ const PAGE_TIMEOUT_MS = 60_000;
 
 export interface CopyRequest {
   topic: string;
-  query: ReturnType<typeof copyQuery> & ReturnType<typeof schemaFormatsOf> & { anyOrigin?: true };
+  query: ReturnType<typeof copyQuery> &
+    ReturnType<typeof schemaFormatsOf> & { anyOrigin: boolean; readerVersion?: string };
   body: Schema['CopySpec'];
 }
 

@@ -237,9 +237,11 @@ class DocumentRulesTest {
                 if (in.equals("path")) {
                     declared.add(name);
                 }
+                // the items of a load, such as headers and the texts of cells, can contain commas
                 if (parameter.path("schema").path("type").asText().equals("array")
-                        && parameter.path("explode").asBoolean(true)) {
-                    faults.add(operation.id() + ": " + name + " explodes");
+                        && parameter.path("explode").asBoolean(true)
+                                != operation.id().equals("loadFile")) {
+                    faults.add(operation.id() + ": " + name + " has the wrong explode");
                 }
                 if (parameter.path("description").asText("").isEmpty()) {
                     faults.add(operation.id() + ": " + name + " has no description");

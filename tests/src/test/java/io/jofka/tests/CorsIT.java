@@ -143,7 +143,7 @@ class CorsIT {
         try (Socket socket = new Socket(node.rest().getHost(), node.rest().getPort())) {
             socket.setSoTimeout(60_000);
             String request = "POST " + RECORDS + " HTTP/1.1\r\nHost: localhost\r\nOrigin: " + SHOP
-                    + "\r\nContent-Length: 99999999999\r\n\r\n";
+                    + "\r\nContent-Length: 9999999999999\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             List<String> head = new BufferedReader(
                             new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))

@@ -40,6 +40,7 @@ class ResourcesTest {
             "schemas",
             "raw",
             "copy",
+            "file",
             "batches",
             "truncate",
             "poll",

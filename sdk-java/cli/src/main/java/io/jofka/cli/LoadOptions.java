@@ -195,7 +195,7 @@ final class LoadOptions {
                 query.add(name + "=" + HttpRequest.encoded(value.toString()));
             }
         };
-        add.accept("format", found.isPresent() ? found.get() : format);
+        add.accept("format", found.isPresent() ? found.get() : format == null && hasDecimalPoints ? "csv" : format);
         add.accept("keySeparator", keySeparator);
         add.accept("keyField", keyField);
         add.accept("delimiter", delimiter);

@@ -104,6 +104,7 @@ final class Examples {
         send("producePartitionRecords", "", RECORDS);
         send("produceRecords", "Idempotency-Key=first", RECORDS);
         send("produceBytes", "", "bytes");
+        send("loadFile", "", "bytes");
         Call batches = call("produceBatches", "partition=1", "");
         byte[] stored = fuzz.expectSuccess(call("readBatches", "offset=0", "")).body();
         fuzz.expectSuccess(batches.withBody("application/vnd.jofka.record-batches", stored));

@@ -68,5 +68,27 @@ class DeadLettersIT {
         assertThat(target.column("offset"), contains("0"));
         cli.run("topic copy shared-dlt mails --any-origin").ok();
         assertThat(target.column("offset"), contains("0", "1", "2"));
+
+        String foreign = "{'target':'mails','records':[{'partition':0,'offset':1}]}";
+        String copy = "/topics/shared-dlt/records/copy";
+        assertThat(
+                target.send("POST", copy + "?anyOrigin=false", foreign)
+                        .json()
+                        .path("otherOrigins")
+                        .asInt(),
+                is(1));
+        assertThat(target.send("POST", copy, foreign).json().path("copied").asInt(), is(1));
+    }
+
+    @Test
+    void aCopyFiltersWithTheReaderVersionOfItsSearch() {
+        TypedTopic topic = TypedTopic.create(node.api(), "renamed", 1, "'schema.value':'full'");
+        topic.register("-value", order(""));
+        topic.produce("{'value':{'n':1}}").orFail();
+        topic.register("-value", order(",{'name':'currency','type':'string','default':'EUR'}"));
+        JsonNode result = topic.post(
+                        "/records/copy?dryRun=true&contains=EUR&readerVersion=latest", "{'target':'renamed'}")
+                .json();
+        assertThat(result.toString(), result.path("copied").asInt(), is(1));
     }
 }

@@ -8,6 +8,8 @@ import static org.hamcrest.Matchers.containsString;
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +57,22 @@ class EditedRecordsIT {
         topic.post("/records?original=0:1", "{'records':[{'value':{'n':3}}]}").orFail();
         assertThat(topic.column("valueMessage"), contains("'Refund'", "'Refund'", "'Refund'"));
         assertThat(topic.column("key"), contains("'k'", "'k'", "'k'"));
+    }
+
+    @Test
+    void oneRowDoesNotDecideTheMessageOfTheOthers(@TempDir Path folder) throws IOException {
+        TypedTopic topic = TypedTopic.create(node.api(), "mixed", 1, "");
+        topic.register(
+                "mixed-value",
+                "PROTOBUF",
+                "syntax = 'proto3'; message Charge { int32 n = 1; string memo = 2; } message Refund { int32 n = 1; }");
+        Path file = folder.resolve("rows.csv");
+        Files.writeString(file, "n,memo\n1,m\n2,\n");
+        assertThat(
+                new EmbeddedCli(node.rest(), folder)
+                        .run("produce mixed -f csv DIR/rows.csv")
+                        .failed(1),
+                containsString("line 3 of " + file + ": The value fits the messages Charge and Refund"));
     }
 
     @Test

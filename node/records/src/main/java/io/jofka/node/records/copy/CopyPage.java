@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyPage implements RecordSink, AutoCloseable {
     private final AdmissionLimit memory;
     private final int maxBytes;
+    private final String sourceName;
     private final TopicImage target;
     private final boolean keepsPartitions;
     private final boolean takesAnyOrigin;
@@ -34,10 +35,17 @@ final class CopyPage implements RecordSink, AutoCloseable {
 
     /**
      * @param maxBytes only the first record may exceed this
-     * @param takesAnyOrigin whether a search also copies the dead letters of other topics than the target
+     * @param takesAnyOrigin whether it also copies the dead letters of other topics than the target
      */
-    CopyPage(AdmissionLimit memory, int maxBytes, TopicImage target, boolean keepsPartitions, boolean takesAnyOrigin) {
+    CopyPage(
+            AdmissionLimit memory,
+            int maxBytes,
+            String sourceName,
+            TopicImage target,
+            boolean keepsPartitions,
+            boolean takesAnyOrigin) {
         this.takesAnyOrigin = takesAnyOrigin;
+        this.sourceName = sourceName;
         this.target = target;
         this.keepsPartitions = keepsPartitions;
         this.memory = memory;
@@ -46,23 +54,25 @@ final class CopyPage implements RecordSink, AutoCloseable {
 
     @Override
     public void record(Position position, LogRecord record) {
-        if (deferred.isEmpty() && !takesAnyOrigin && isOfOtherTopic(position, record)) {
-            otherOrigins++;
-        } else if (!deferred.isEmpty() || !add(position.partition(), record)) {
+        if (!deferred.isEmpty() || !add(position.partition(), record)) {
             deferred.putIfAbsent(position, record.offset());
         }
     }
 
     /** A letter that was replayed to its topic keeps its headers, but is an ordinary record there. */
-    private boolean isOfOtherTopic(Position position, LogRecord record) {
+    private boolean isOfOtherTopic(LogRecord record) {
         return DeadLetterOrigin.of(record.headers())
                 .filter(origin ->
-                        !origin.topic().equals(target.name()) && !origin.topic().equals(position.topic()))
+                        !origin.topic().equals(target.name()) && !origin.topic().equals(sourceName))
                 .isPresent();
     }
 
     /** Returns false if the page has no room for the record. */
     boolean add(TopicPartition source, LogRecord record) {
+        if (!takesAnyOrigin && isOfOtherTopic(record)) {
+            otherOrigins++;
+            return true;
+        }
         long size = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
         if (!records.isEmpty() && bytes + size > maxBytes) {
             return false;

@@ -2,6 +2,7 @@ package io.jofka.node.records.copy;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.model.CopySpec;
 import io.jofka.api.model.PartitionRecord;
 import io.jofka.node.access.AclOperation;
@@ -51,7 +52,7 @@ public record CopyRoute(
     private static final int PAGE_RECORDS = 2_000;
 
     private static final List<String> FILTERS = Stream.concat(
-                    Searches.PARAMETERS.stream(), Stream.of("from", "keyFormat", "valueFormat"))
+                    Searches.PARAMETERS.stream(), Stream.of("from", "keyFormat", "valueFormat", "readerVersion"))
             .filter(name -> !name.equals("order"))
             .sorted()
             .toList();
@@ -79,12 +80,17 @@ public record CopyRoute(
         }
         // all records may go to one partition, in one batch, and grow when they are encoded
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
-        boolean takesAnyOrigin = params.flag("anyOrigin").orElse(false)
+        boolean takesAnyOrigin = params.flag("anyOrigin").orElse(spec.records() != null)
                 || source.id().equals(target.topic().id());
         AdmissionLimit reads = context.admission().reads(0);
         reads.acquire(1);
         try (CopyPage page = new CopyPage(
-                context.admission().expansion(), maxBytes, target.topic(), keepsPartitions, takesAnyOrigin)) {
+                context.admission().expansion(),
+                maxBytes,
+                source.name(),
+                target.topic(),
+                keepsPartitions,
+                takesAnyOrigin)) {
             Continuation continuation = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
@@ -145,16 +151,12 @@ public record CopyRoute(
         int first = params.integer("cursor", 0, wanted.size(), 0);
         int next = first;
         RecordLookup records = new RecordLookup(context, log.fetch());
-        while (next < wanted.size()
-                && next - first < PAGE_RECORDS
-                && page.add(
-                        new TopicPartition(source.id(), wanted.get(next).partition()),
-                        records.require(
-                                source,
-                                wanted.get(next).partition(),
-                                wanted.get(next).offset(),
-                                "/records/" + next))) {
-            next++;
+        for (; next < wanted.size() && next - first < PAGE_RECORDS; next++) {
+            PartitionRecord address = wanted.get(next);
+            LogRecord record = records.require(source, address.partition(), address.offset(), "/records/" + next);
+            if (!page.add(new TopicPartition(source.id(), address.partition()), record)) {
+                break;
+            }
         }
         PagedRead.Progress progress = new PagedRead.Progress(next - first, wanted.size() - next, 0, "");
         return new Continuation(Integer.toString(next), next == wanted.size(), progress, 0, 0);

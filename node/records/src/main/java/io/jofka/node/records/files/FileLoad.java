@@ -87,7 +87,10 @@ final class FileLoad {
             if (hasMore) {
                 file.cutAfterWholeRecords(produce.original().isPresent());
             }
-            return hasMore && file.length() == 0 ? Optional.empty() : checkRecords(maxRecords);
+            if (!hasMore || file.length() > 0) {
+                checkRecords(maxRecords);
+            }
+            return Optional.empty();
         } catch (InvalidFile invalid) {
             return Optional.of(located(Problem.of(Fault.INVALID_BODY, String.valueOf(invalid.getMessage()))));
         } catch (EOFException | ZipException damaged) {
@@ -102,11 +105,10 @@ final class FileLoad {
         }
     }
 
-    private Optional<Problem> checkRecords(long maxRecords) throws IOException {
+    private void checkRecords(long maxRecords) throws IOException {
         FileRecords all = file.open(cells, completion.encodesValues());
         records = all;
-        List<String> messages = new ArrayList<>(completion.possibleMessages());
-        boolean encodes = false;
+
         for (FileRecord record = all.next(); record != null; record = count < maxRecords ? all.next() : null) {
             if (count > 0 && produce.original().isPresent()) {
                 count = 0;
@@ -115,12 +117,7 @@ final class FileLoad {
             FileRecord.Part value = value(record, cells);
             RecordFields fields = completion.fields(record, value);
             prepare(fields, value);
-            if (value.kind() == FileRecord.Kind.PLAIN || value.kind() == FileRecord.Kind.ROW) {
-                encodes = true;
-                messages.removeIf(name -> messages.size() > 1
-                        && !name.equals(messages.getFirst())
-                        && !completion.fitsMessage(value, name));
-            }
+            completion.requireOneMessage(value);
             if (preview.size() < PREVIEW_RECORDS) {
                 preview.add(new Sample(all.line(), text(record.key().bytes()), text(value.bytes())));
             }
@@ -132,15 +129,6 @@ final class FileLoad {
         produce.olderSchema()
                 .ifPresent(id -> notes.add("Some records get the types and defaults of the older schema " + id
                         + ", as they did before the schema changed; ?valueSchemaId selects another one."));
-        if (encodes && messages.size() > 1) {
-            count = 0;
-            return Optional.of(Problem.of(
-                            Fault.INVALID_RECORD,
-                            "The values fit the messages " + String.join(" and ", messages)
-                                    + ". Choose one with ?valueMessage.")
-                    .extra(described()));
-        }
-        return Optional.empty();
     }
 
     private void prepare(RecordFields fields, FileRecord.Part value) {

@@ -60,20 +60,20 @@ record FileOptions(
         check(params, Objects.requireNonNullElse(format, FileFormat.LINES));
         return new FileOptions(
                 format,
-                params.has("format"),
+                params.has("format") || OF_CELLS.stream().anyMatch(params::has),
                 name,
                 parse(params, "encoding", Charset::forName, "an encoding such as windows-1252"),
-                params.text("keySeparator")
+                params.text("keySeparator", 1_000)
                         .map(text -> text.replace("\\t", "\t").replace("\\0", "\0"))
                         .orElse(null),
-                params.text("keyField").orElse(null),
+                params.text("keyField", 1_000).orElse(null),
                 new Table(
                         params.text("delimiter")
                                 .map(text -> text.replace("\\t", "\t").charAt(0))
                                 .or(() -> Optional.of('\t').filter(_ -> format == FileFormat.TSV))
                                 .orElse(null),
                         params.has("headerLine") ? params.integer("headerLine", 1, Integer.MAX_VALUE, 1) : null,
-                        params.text("columns")
+                        params.text("columns", 8_192)
                                 .map(text -> List.of(text.split(",", -1)))
                                 .orElse(null),
                         params.flag("quotes").orElse(true)),
@@ -104,7 +104,7 @@ record FileOptions(
         } else if (params.has("keyField")) {
             return FileFormat.isNameOfTable(name) ? FileFormat.CSV : FileFormat.VALUES;
         }
-        return OF_CELLS.stream().anyMatch(params::has) && !name.matches("(?i).*json.*") ? FileFormat.CSV : null;
+        return null;
     }
 
     private static <T> @Nullable T parse(Parameters params, String name, Function<String, T> parser, String expected) {

@@ -38,6 +38,9 @@ final class RecordCompletion {
     /** The node decides by the original record whether an edit of it is encoded. */
     private final boolean isEdit;
 
+    /** Null until a value has been encoded. */
+    private @Nullable PossibleMessages messages;
+
     /** Throws a problem for invalid parameters. */
     RecordCompletion(
             DataLimits limits,
@@ -108,27 +111,20 @@ final class RecordCompletion {
         }
     }
 
-    /** The Protobuf messages from which the request has not chosen, with the default first. */
-    List<String> possibleMessages() {
-        try {
-            return encodesValues() && message == null && !isEdit
-                    ? produce.encoder(RecordPart.VALUE).messages(schemaId)
-                    : List.of();
-        } catch (InvalidValue unusable) {
-            return List.of();
+    /** Throws a problem if the request names no Protobuf message, and the value fits another one than the default too. */
+    void requireOneMessage(FileRecord.Part value) {
+        byte[] json = value.bytes();
+        boolean isRow = value.kind() == FileRecord.Kind.ROW;
+        if (json != null
+                && message == null
+                && !isEdit
+                && encodesValues()
+                && (isRow || value.kind() == FileRecord.Kind.PLAIN)) {
+            if (messages == null) {
+                messages = new PossibleMessages(produce.encoder(RecordPart.VALUE), schemaId);
+            }
+            messages.requireOnlyDefault(json, isRow);
         }
-    }
-
-    boolean fitsMessage(FileRecord.Part value, String name) {
-        return value.bytes() == null
-                || produce.encoder(RecordPart.VALUE)
-                        .tryEncode(
-                                ByteBuffer.wrap(value.bytes()),
-                                schemaId,
-                                name,
-                                value.kind() == FileRecord.Kind.ROW,
-                                null)
-                        .isPresent();
     }
 
     /** The value that the node gets to encode. Its kind is {@code STORED} if there is nothing to encode. */

@@ -58,7 +58,7 @@ final class Filters implements RecordFilter {
         params.text("keyEquals").ifPresent(key -> all.add(keyEquals(context, key)));
         params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
 
-        params.text("deadLetterOf").ifPresent(origin -> all.add(deadLetterOf(origin)));
+        params.text("deadLetterOf", 249).ifPresent(origin -> all.add(deadLetterOf(origin)));
         params.text("jsonPointer")
                 .ifPresent(pointer -> all.add(jsonEquals(
                         path(context, pointer),
