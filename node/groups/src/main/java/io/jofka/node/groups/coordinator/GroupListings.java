@@ -4,8 +4,9 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.message.GroupResponse.Listed;
 import io.jofka.node.groups.message.GroupResponse.Listing;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Combines the groups of several coordinators into one list. */
@@ -18,16 +19,17 @@ final class GroupListings {
     }
 
     private static Outcome<Listing> merge(List<CompletableFuture<Outcome<?>>> responses) {
-        List<Listed> all = new ArrayList<>();
+        // while a coordinator moves, the old and the new node can both list its groups
+        Map<String, Listed> all = new LinkedHashMap<>();
         for (CompletableFuture<Outcome<?>> response : responses) {
             switch (response.resultNow()) {
-                case Outcome.Ok<?>(Listing listing) -> all.addAll(listing.groups());
+                case Outcome.Ok<?>(Listing listing) -> listing.groups().forEach(one -> all.put(one.group(), one));
                 case Outcome.Ok<?> other -> throw new IllegalStateException("expected a listing, not " + other);
                 case Outcome.Rejected<?>(Fault fault, String detail, String _) -> {
                     return new Outcome.Rejected<>(fault, detail);
                 }
             }
         }
-        return new Outcome.Ok<>(new Listing(all));
+        return new Outcome.Ok<>(new Listing(List.copyOf(all.values())));
     }
 }
