@@ -102,12 +102,13 @@ final class Examples {
         send("updateTopicConfigs", "", "{'configs':{'retention.ms':'86400000'}}");
         send("createProducer", "", "");
         send("producePartitionRecords", "", RECORDS);
-        send("produceRecords", "Idempotency-Key=first", RECORDS);
-        send("produceBytes", "", "bytes");
-        send("loadFile", "", "bytes");
         Call batches = call("produceBatches", "partition=1", "");
         byte[] stored = fuzz.expectSuccess(call("readBatches", "offset=0", "")).body();
         fuzz.expectSuccess(batches.withBody("application/vnd.jofka.record-batches", stored));
+        // these choose their partitions, and batches of idempotent producers could not have been sent again
+        send("produceRecords", "Idempotency-Key=first", RECORDS);
+        send("produceBytes", "", "bytes");
+        send("loadFile", "", "bytes");
         send("readLatest", "key=k timeoutMs=60000", "");
         send("encodeRecords", "", "{'records':[{'keyText':'k','valueJson':'1'}]}");
         send("decodeRecords", "", "{'records':[{'valueBase64':'AAAAAAEC'}]}");
