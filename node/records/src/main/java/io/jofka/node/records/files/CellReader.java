@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.base.CharMatcher;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -10,6 +11,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.TextValues;
 import io.jofka.node.rest.data.schema.Columns;
+import java.text.Normalizer;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -45,6 +47,8 @@ final class CellReader {
 
     private static final Pattern DOTTED_DATE = Pattern.compile("\\d\\d?\\.\\d\\d?\\.");
 
+    private static final CharMatcher FULL_WIDTH = CharMatcher.inRange('\uff01', '\uff5e');
+
     private final Columns columns;
     private final FileOptions.Notation given;
 
@@ -72,7 +76,7 @@ final class CellReader {
     /** @param suggestsPoint whether the kind of file has decimal points, unless it shows otherwise */
     String read(String field, String cell, boolean suggestsPoint) {
         Columns.Type type = columns.types().getOrDefault(field, Columns.Type.OTHER);
-        String text = type == Columns.Type.OTHER ? cell : CsvTable.strip(cell);
+        String text = type == Columns.Type.OTHER ? cell : halfWidth(CsvTable.strip(cell));
         return text.isEmpty()
                 ? text
                 : switch (type) {
@@ -96,6 +100,14 @@ final class CellReader {
                                         .map(parts -> time(field, text, parts, type))
                                         .orElse(text);
                 };
+    }
+
+    /** East Asian keyboards type wide forms of the digits and signs. */
+    private static String halfWidth(String text) {
+        return FULL_WIDTH.matchesAnyOf(text)
+                        && CharMatcher.ascii().or(FULL_WIDTH).matchesAllOf(text)
+                ? Normalizer.normalize(text, Normalizer.Form.NFKC)
+                : text;
     }
 
     /** Rewrites the strings that a JSON object has in place of numbers, booleans and times, as exports of tables do. */

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
  * @param hasNumbers whether the rows have numbers, which shows that the header is one
  */
 record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasNumbers) {
+    /** Begins and ends a code block in Markdown. */
+    static final String FENCE = "```";
+
     private static final Pattern NUMBER_OR_DATE = Pattern.compile("\\s*[-+]?\\d[\\d.,:/ TZ+-]*");
     /** Does not occur in text that has one character for each byte. */
     private static final char NO_QUOTE = 0xfffe;
@@ -44,7 +47,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         String sample = given.hasQuotes() ? text : text.replace('"', '\'');
         Matcher declared = DECLARED.matcher(sample);
         Integer headerLine = given.headerLine();
-        long first = headerLine != null ? headerLine : declared.lookingAt() ? 2 : 1;
+        long first = headerLine != null ? headerLine : declared.lookingAt() || sample.startsWith(FENCE) ? 2 : 1;
         Character delimiter = given.delimiter();
         char chosen = delimiter != null
                 ? delimiter

@@ -35,6 +35,7 @@ final class CsvTable {
     private final FileOptions.Table options;
     private final Consumer<String> notes;
     private final CsvLayout layout;
+    private final boolean isFenced;
     private final Iterator<CsvRecord> rows;
     private List<String> names = List.of();
     private List<String> header = List.of();
@@ -45,6 +46,7 @@ final class CsvTable {
         this.options = options;
         this.notes = notes;
         layout = CsvLayout.of(in.sample(), options);
+        isFenced = in.sample().startsWith(CsvLayout.FENCE);
         // one character for each byte, so that an invalid one is reported with its row
         InputStream end = new ByteArrayInputStream(("\n" + END).getBytes(ISO_8859_1));
         rows = CsvLayout.reader(
@@ -142,7 +144,8 @@ final class CsvTable {
                 InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT);
                 if (line >= layout.headerLine()
                         && CsvLayout.extent(row) > 0
-                        && !(row.getFieldCount() == 1 && last.equals(END))) {
+                        && !(row.getFieldCount() == 1
+                                && (last.equals(END) || (isFenced && last.equals(CsvLayout.FENCE))))) {
                     return cells(row);
                 }
             }

@@ -18,6 +18,9 @@ enum FileFormat {
     private static final Pattern SEVERAL_LINES_OF_JSON =
             Pattern.compile("\\s*(\\[\\s*\\{.*,\\h*\\R\\s*[{\"]|\\[\\h*\\R\\s*[{\"\\[\\d]|(\\[\\h*)?\\{\\h*\\R\\s*\")");
 
+    /** Lines around data that are none: comments, and the fence of a code block in Markdown. */
+    static final Pattern NO_DATA = Pattern.compile("(\\s*+(//|```).*+){0,100}+\\s*+", Pattern.UNIX_LINES);
+
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -31,7 +34,8 @@ enum FileFormat {
     }
 
     /** The format that a file seems to have, from its name and its first bytes. */
-    static FileFormat guess(String name, String start) {
+    static FileFormat guess(String name, String sample) {
+        String start = NO_DATA.matcher(sample).replaceFirst("");
         String first = start.stripLeading().lines().findFirst().orElse("");
         if (isNameOfTable(name) || first.equals(String.join(",", CsvDump.COLUMNS))) {
             return CSV;
@@ -45,7 +49,9 @@ enum FileFormat {
 
     /** The format of a request that names none: lines, unless that would cut JSON to pieces. Notes what else the file may be. */
     static FileFormat byDefault(String name, String start, Consumer<String> notes) {
-        if (SEVERAL_LINES_OF_JSON.matcher(start).lookingAt()) {
+        if (SEVERAL_LINES_OF_JSON
+                .matcher(NO_DATA.matcher(start).replaceFirst(""))
+                .lookingAt()) {
             notes.accept(
                     "It is read as JSON, with one record for each value or element; for a dump of records use ?format=json.");
             return VALUES;

@@ -145,7 +145,7 @@ final class FileLoad {
                         case ROW ->
                             problem.detail().contains("Unknown field")
                                     ? " ?drop leaves a column out, and ?rename gives it another name."
-                                    : "";
+                                    : " ?null names a text that stands for no value. Remove rows that are no records, such as totals.";
                         case TEXT, PLAIN, DECODED -> completion.adviceWithoutSchema();
                     };
             throw new ProblemException(Problem.of(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts a text into JSON values: those that follow each other, on one line or several, and the elements of arrays among
- * them. It finds only their ends; the caller parses them.
+ * them. It finds only their ends and leaves out comments; the caller parses them.
  */
 final class JsonSplitter {
     private static final String NOT_CLOSED = "The array is not closed; the file may be cut off.";
@@ -75,7 +75,11 @@ final class JsonSplitter {
                 return value(b);
             } else {
                 InvalidFile.throwIf(b != ',', "A comma is missing between two elements of the array.");
-                return value(nextVisible());
+                b = nextVisible();
+                if (b != ']') {
+                    return value(b);
+                }
+                isInArray = false;
             }
         }
     }
@@ -88,12 +92,28 @@ final class JsonSplitter {
         return b;
     }
 
+    /** Outside strings. Of a comment or of a fence of Markdown, only the line feed is left. */
+    private int readData() throws IOException {
+        int first = read();
+        if (first != '/' && first != '`') {
+            return first;
+        }
+        int b = read();
+        InvalidFile.throwIf(
+                b != first || (first == '`' && read() != '`'),
+                "JSON has no " + (char) first + " outside strings. A comment begins with //.");
+        while (b >= 0 && b != '\n') {
+            b = read();
+        }
+        return b;
+    }
+
     /** Skips white space, and the byte order marks of files that were joined. */
     private int nextVisible() throws IOException {
-        int b = read();
+        int b = readData();
         while ((b >= 0 && b <= ' ') || (b == 0xef && read() == 0xbb && read() == 0xbf)) {
             wholeLines = b == '\n' && arrays == 0 ? lines : wholeLines;
-            b = read();
+            b = readData();
         }
         line = lines;
         return b;
@@ -105,7 +125,7 @@ final class JsonSplitter {
         text.length(0);
         int depth = 0;
         int last = 0;
-        for (int b = first; depth > 0 || (b > ' ' && b != ',' && b != ']'); b = read()) {
+        for (int b = first; depth > 0 || (b > ' ' && b != ',' && b != ']'); b = readData()) {
             InvalidFile.throwIf(
                     b < 0 || (b == '{' && depth > 0 && "[,:".indexOf(last) < 0),
                     "The value is not closed, or lacks a comma.");
@@ -119,7 +139,7 @@ final class JsonSplitter {
                 break;
             }
             if (depth == 0) {
-                ahead = read();
+                ahead = readData();
                 if (ahead <= ' ' || ahead == ',' || ahead == ']') {
                     break;
                 }

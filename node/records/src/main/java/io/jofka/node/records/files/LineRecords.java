@@ -15,6 +15,7 @@ final class LineRecords implements FileRecords {
     private final FileText in;
     private final Consumer<String> notes;
     private final boolean skipsBlanks;
+    private final boolean skipsComments;
 
     /** In ISO 8859-1; null if lines have only values. */
     private final @Nullable String separator;
@@ -23,11 +24,12 @@ final class LineRecords implements FileRecords {
     private boolean hasNotedEncoding;
     private boolean hasNotedQuotes;
 
-    /** @param needsJson whether a blank line cannot be a value */
+    /** @param needsJson whether a blank line or a comment cannot be a value */
     LineRecords(FileText in, @Nullable String separator, boolean needsJson, long firstLine, Consumer<String> notes) {
         this.in = in;
         this.separator = separator == null ? null : new String(separator.getBytes(UTF_8), ISO_8859_1);
         this.skipsBlanks = needsJson || separator != null;
+        this.skipsComments = needsJson && separator == null;
         this.line = firstLine - 1;
         this.notes = notes;
     }
@@ -50,7 +52,8 @@ final class LineRecords implements FileRecords {
             int at = separator == null ? -1 : text.indexOf(separator);
             if (separator != null && at >= 0) {
                 return withKey(text.substring(0, at), text.substring(at + separator.length()));
-            } else if (!skipsBlanks || !text.chars().allMatch(c -> c <= ' ')) {
+            } else if (!(skipsBlanks && text.chars().allMatch(c -> c <= ' '))
+                    && !(skipsComments && FileFormat.NO_DATA.matcher(text).matches())) {
                 InvalidFile.throwIf(separator != null, "The ?keySeparator between key and value is missing.");
                 return record(null, text);
             }

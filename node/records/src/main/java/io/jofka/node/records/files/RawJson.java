@@ -1,5 +1,6 @@
 package io.jofka.node.records.files;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Bytes;
@@ -16,11 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes JSON apart without changing how it is written. Methods throw {@link InvalidFile} if it is invalid. */
 final class RawJson {
     static final int MAX_DEPTH = 1_000;
+
+    /** Strings match too, so that their content does not. */
+    private static final Pattern TRAILING_COMMA =
+            Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"?|[\\[{,]\\s*+,)|,(\\s*+[]}])", Pattern.DOTALL);
 
     private RawJson() {}
 
@@ -42,9 +48,17 @@ final class RawJson {
         return Arrays.copyOfRange(json, scanner.tokenStart(), scanner.tokenEnd());
     }
 
-    /** The value without the white space around it. */
+    /** The value without the white space around it, and without commas after its last members and elements. */
     static byte[] value(byte[] json) {
-        return scan(json, scanner -> value(scanner, json));
+        try {
+            return scan(json, scanner -> value(scanner, json));
+        } catch (InvalidFile invalid) {
+            byte[] repaired = TRAILING_COMMA
+                    .matcher(new String(json, ISO_8859_1))
+                    .replaceAll("$1$2")
+                    .getBytes(ISO_8859_1);
+            return scan(repaired, scanner -> value(scanner, repaired));
+        }
     }
 
     /** Empty for other values than objects. */

@@ -37,6 +37,8 @@ class CellReaderTest {
         NUMBER; 12,50,000; ''; 1250000
         NUMBER; (12.50); ''; -12.50
         NUMBER; 0,250; ''; 0.25
+        NUMBER; －１９．９０; ''; -19.90
+        NUMBER; １²; ''; １²
         NUMBER; 12.25-; ''; -12.25
         NUMBER; 1.250|19,90; ''; 1250
         NUMBER; 1.250|7|19.9; ''; 1.250

@@ -109,6 +109,7 @@ class LoadFileTest {
                 "\uFEFFid;total\r\n007;1,5 ö\r\n;\r\n\r\n",
                 "id\ttotal\t\r007\t1,5 ö\t\r",
                 "# exported; by ann\nid;total\n007;1,5 ö",
+                "```csv\r\nid;total\r\n007;1,5 ö\r\n```\r\n",
                 "sep=|\nid|total\n007|1,5 ö",
                 "Orders of May;\n;\nid;total\n007;1,5 ö\n\uFEFFid;total\n",
                 "id, total\n007, \"1,5 ö\"\n",
@@ -217,7 +218,31 @@ class LoadFileTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"[1,2", "[1 2]", "[1,]", "{\"a\":1\n{\"a\":2}", "{\"a\":\"x\n\"}", "[1]\n[2]", "{a:1}", "}"})
+            strings = {
+                "// exported\n{\"a\":[\"//,]\",],}\n// ü\n2// last",
+                "```json\n[\n {\n  \"a\": [\"//,]\"], // a \" or }\n },\n 2,\n]\n```"
+            })
+    void commentsFencesAndTrailingCommasAreNoData(String text) {
+        assertThat(read(utf8(text), "format=auto"), contains("{\"a\":[\"//,]\"]}", "2"));
+        assertThat(read(utf8(text), "format=lines"), is(text.lines().toList()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[1,2",
+                "[1 2]",
+                "[1,,]",
+                "[1,",
+                "{,}",
+                "{\"a\":[,]}",
+                "{\"a\":1,,}",
+                "{\"a\":1\n{\"a\":2}",
+                "{\"a\":\"x\n\"}",
+                "[1]\n[2]",
+                "{a:1}",
+                "}"
+            })
     void brokenJsonIsRejected(String text) {
         assertThat(rejection(utf8(text), "format=values"), matchesPattern(".*(closed|comma|follows|Invalid JSON).*"));
     }
@@ -308,6 +333,7 @@ class LoadFileTest {
     @CsvSource({
         "'\uFEFFa:ö\r\n\nb:2\nc:3', keySeparator=:",
         "'{\"a\":\"}\\\"\"}\n{\n \"b\": [1,\n2]\n} 12\n345', format=values",
+        "'// a {\n{\"a\":1,// }\n}\n2 // b\n', format=values",
         "'{\"a\":1}\n[\n2,\n3\n]\n', format=values",
         "'a,b\n1,\"x\ny\"\n2,z\n', format=csv"
     })
