@@ -7,7 +7,7 @@
   <artifactId>jofka-sdk</artifactId>
   <name>Jofka SDK for Java</name>
   <description>Producer, consumer, live tail and administration over REST. Needs nothing of Kafka.</description>
-  <properties><release>17</release><maven.compiler.testRelease>21</maven.compiler.testRelease></properties>
+  <properties><release>17</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

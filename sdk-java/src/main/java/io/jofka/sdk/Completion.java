@@ -17,6 +17,12 @@ final class Completion {
         return failure.compareAndSet(null, why);
     }
 
+    /** Why a listener or worker that no longer runs has stopped. */
+    String reason() {
+        Throwable why = failure.get();
+        return why == null ? "It is closed." : "It has stopped: " + why;
+    }
+
     void end() {
         ended.countDown();
     }

@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
  * of {@link ClientConfig#tls}.
  */
 public interface Credentials {
-    /** Returns the value of the header, or an empty string to send none. Called for each request, from many threads. */
+    /** Returns the value of the header, or an empty string to send none. Called for each request, from many threads. If it throws, the request is repeated as if no node had been reachable. */
     String authorization();
 
     static Credentials none() {
@@ -23,6 +24,6 @@ public interface Credentials {
 
     /** Calls {@code token} for each request, so that it can return a new token before the old one expires. */
     static Credentials bearer(Supplier<String> token) {
-        return () -> "Bearer " + token.get();
+        return () -> "Bearer " + Objects.requireNonNull(token.get(), "the supplier has returned no token");
     }
 }

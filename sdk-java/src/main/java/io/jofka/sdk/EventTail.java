@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tail over server-sent events. A virtual thread reads ahead until the queue is full, and reconnects when the stream
+ * A tail over server-sent events. A thread reads ahead until the queue is full, and reconnects when the stream
  * ends.
  */
 final class EventTail<K, V> implements Tail<K, V> {
@@ -61,7 +62,7 @@ final class EventTail<K, V> implements Tail<K, V> {
         this.config = config;
         this.reader = reader;
         this.cursor = config.cursor();
-        this.follower = Threads.virtual("jofka-tail", this::follow);
+        this.follower = Threads.cheap("jofka-tail", this::follow);
         follower.start();
     }
 
@@ -183,7 +184,9 @@ final class EventTail<K, V> implements Tail<K, V> {
             case "problem" -> {
                 ProblemException problem = new ProblemException(
                         Problems.read(Json.members(event.data().getBytes(StandardCharsets.UTF_8))));
-                yield new Arrival(at, Map.of(), problem.isRetriable() ? null : problem);
+                // the next connection shows whether the client can log in again
+                yield new Arrival(
+                        at, Map.of(), problem.isRetriable() || problem.is(Fault.UNAUTHENTICATED) ? null : problem);
             }
             case "lagged" -> {
                 Object gap = Json.members(event.data().getBytes(StandardCharsets.UTF_8))

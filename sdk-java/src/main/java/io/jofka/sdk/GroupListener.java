@@ -3,12 +3,12 @@ package io.jofka.sdk;
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.consume.PartitionName;
-import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.CloseActions;
 import io.jofka.sdk.listen.Dispatcher;
 import io.jofka.sdk.listen.PartitionLanes;
 import io.jofka.sdk.listen.Turn;
+import io.jofka.sdk.runtime.RateLimitedLog;
 import io.jofka.sdk.runtime.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class GroupListener<K, V> implements Listener {
     /** How often handled records are committed and handlers are checked. */
     private static final Duration TICK = Duration.ofMillis(200);
 
+    private static final Duration LOGIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClientContext context;
@@ -37,15 +40,18 @@ final class GroupListener<K, V> implements Listener {
     private final Dispatcher dispatcher;
     private final RecordConsumer<K, V> consumer;
     private final @Nullable DeadLetters deadLetters;
+    private final TopicWatch topics;
+    private final RateLimitedLog warnings = new RateLimitedLog();
     private final List<Thread> threads = new ArrayList<>();
     private final Completion completion = new Completion();
     private final Runnable onClientClose = this::abort;
     private final Map<PartitionName, Long> committed = new ConcurrentHashMap<>();
+
     /** This and all fields below belong to the thread that polls. */
     private final Set<PartitionName> paused = new HashSet<>();
 
     private CompletableFuture<?> commit = CompletableFuture.completedFuture(null);
-    private boolean hasCheckedTopics;
+
     private boolean arePositionsSafe = true;
 
     GroupListener(
@@ -63,6 +69,11 @@ final class GroupListener<K, V> implements Listener {
         this.deadLetters = settings.deadLetterTopic()
                 .map(topic -> new DeadLetters(context, settings.group(), topic))
                 .orElse(null);
+        this.topics = new TopicWatch(
+                context.nodes(),
+                settings.group(),
+                Stream.concat(settings.topics().stream(), settings.deadLetterTopic().stream())
+                        .toList());
         TurnRunner<K, V> runner =
                 new TurnRunner<>(context, settings, dispatcher, consumer.reader(), handler, deadLetters, this::fail);
         Thread polling = Threads.platform("jofka-listener-" + settings.group(), this::run);
@@ -112,7 +123,7 @@ final class GroupListener<K, V> implements Listener {
     private void poll() {
         long tickNanos = System.nanoTime();
         while (!dispatcher.isClosed()) {
-            List<FetchedRecord> records = consumer.pollStored(TICK);
+            List<FetchedRecord> records = nextRecords();
             // if this fails, the positions have passed records that no lane knows
             arePositionsSafe = false;
             apply(dispatcher.add(records));
@@ -126,8 +137,28 @@ final class GroupListener<K, V> implements Listener {
                                     + ", and is interrupted.");
                 }
                 commitHandled();
-                checkTopics();
+                topics.checkIfDue();
             }
+        }
+    }
+
+    /** A pattern may match the dead-letter topic, whose records would be copied to it without end. */
+    private List<FetchedRecord> nextRecords() {
+        try {
+            List<FetchedRecord> records = consumer.pollStored(TICK);
+            return deadLetters == null || settings.pattern().isEmpty()
+                    ? records
+                    : records.stream()
+                            .filter(record -> !record.partition().topic().equals(deadLetters.topic()))
+                            .toList();
+        } catch (ProblemException e) {
+            if (!e.is(Fault.UNAUTHENTICATED)) {
+                throw e;
+            }
+
+            warnings.warn("Group '" + settings.group() + "' cannot log in; retrying. " + e.getMessage());
+            LockSupport.parkNanos(LOGIN_PAUSE.toNanos());
+            return List.of();
         }
     }
 
@@ -154,29 +185,6 @@ final class GroupListener<K, V> implements Listener {
                         .commitAsync(offsets)
                         .thenRun(() -> committed.putAll(offsets))
                         .exceptionally(consumer.poller()::logFailure);
-            }
-        }
-    }
-
-    /** A listener waits for topics that do not exist yet, which looks like health if a name is misspelled. */
-    private void checkTopics() {
-        if (!hasCheckedTopics && context.nodes().outage().isEmpty()) {
-            hasCheckedTopics = true;
-            Threads.virtualExecutor("jofka-topics")
-                    .execute(() -> Stream.concat(settings.topics().stream(), settings.deadLetterTopic().stream())
-                            .forEach(this::warnIfMissing));
-        }
-    }
-
-    private void warnIfMissing(String topic) {
-        try {
-            new Retries(Duration.ofDays(1))
-                    .call(() -> dispatcher.isClosed() ? null : context.topics().of(topic));
-        } catch (JofkaException | IllegalStateException e) {
-            if (e instanceof ProblemException problem && problem.is(Fault.UNKNOWN_TOPIC_OR_PARTITION)) {
-                LOG.log(
-                        Level.WARNING,
-                        "Group '" + settings.group() + "' needs the topic '" + topic + "', which does not exist yet.");
             }
         }
     }
@@ -234,6 +242,11 @@ final class GroupListener<K, V> implements Listener {
     @Override
     public boolean isRunning() {
         return !dispatcher.isClosed();
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return isRunning() ? context.nodes().outage().or(topics::problem) : Optional.of(completion.reason());
     }
 
     @Override

@@ -1,85 +1,100 @@
 package io.jofka.sdk;
 
+import static io.jofka.sdk.mapping.Calls.call;
+
 import io.jofka.sdk.error.DataException;
-import java.lang.reflect.InvocationTargetException;
+import io.jofka.sdk.mapping.Calls;
+import io.jofka.sdk.mapping.ClassFields;
+import io.jofka.sdk.mapping.DefaultMapper;
+import io.jofka.sdk.mapping.JacksonModel;
+import io.jofka.sdk.mapping.JsonbModel;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** A serde that uses JSON-B, Jackson 2 or Jackson 3 by reflection, so that the SDK depends on none of them. */
+/** A serde that uses JSON-B, Jackson 2 or Jackson 3. */
 final class JsonMapping<T> implements Serde<T> {
-    private static final String JSONB = "jakarta.json.bind.";
-    private static final String JACKSON_2 = "com.fasterxml.jackson.databind.";
-    private static final String JACKSON_3 = "tools.jackson.databind.";
-
     private final Object mapper;
-    private final Method write;
-    private final Method read;
-    /** The type as {@link #read} takes it. */
-    private final Object type;
-
-    private final Class<T> mapped;
-
-    /** In plain topics, a Jackson mapper of the application keeps its settings. */
-    private final boolean isAlwaysStrict;
-
-    private final boolean zeroesAbsent;
-    /** Of the subject; 0 if the fields of the class select it. */
-    private final int schemaVersion;
-
+    private final Type type;
+    private final Class<?> api;
+    private final Options options;
+    private final Function<T, String> writer;
+    private final Function<String, T> reader;
     private final Map<Boolean, Serde<T>> strictSerdes = new ConcurrentHashMap<>();
-    private volatile @Nullable Description description;
 
-    private record Description(List<String> fields, ValueCheck values) {}
+    /** For writing and for reading. */
+    private final Map<Boolean, ClassFields> fields = new ConcurrentHashMap<>();
 
-    /** Shows how a mapper names fields. */
-    public record Probe(int twoWords) {}
+    /**
+     * @param isDefaultMapper otherwise, the mapper of the application alone decides what a plain topic may contain
+     * @param schemaVersion of the subject; 0 if the fields of the class select it
+     */
+    private record Options(boolean isDefaultMapper, boolean zeroesAbsent, int schemaVersion) {}
 
-    /** The mapper cannot work with the class, whatever the data is. */
-    static final class UnmappableClass extends IllegalStateException {
-        private static final long serialVersionUID = 1;
-
-        UnmappableClass(Throwable cause) {
-            super(cause.getMessage(), cause);
+    @SuppressWarnings("unchecked")
+    private JsonMapping(Object mapper, Type type, Options options) {
+        if (!(type instanceof Class || type instanceof ParameterizedType)) {
+            throw new IllegalArgumentException(
+                    "The type must be a class, with or without arguments, not " + type + ".");
+        }
+        this.mapper = mapper;
+        this.type = type;
+        this.options = options;
+        this.api = Stream.of(
+                        DefaultMapper.JSONB + "Jsonb",
+                        DefaultMapper.JACKSON_3 + "ObjectMapper",
+                        DefaultMapper.JACKSON_2 + "ObjectMapper")
+                .flatMap(name -> DefaultMapper.find(name, mapper.getClass().getClassLoader()).stream())
+                .filter(one -> one.isInstance(mapper))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("The mapper must be a Jsonb or an ObjectMapper, not a "
+                        + mapper.getClass().getName() + "."));
+        // as the declared type of a value, a class would hide the members of its subclasses
+        boolean isGeneric = type instanceof ParameterizedType;
+        if (isJsonb()) {
+            Method write = Calls.method(mapper, "toJson", new Object(), type);
+            Method read = Calls.method(mapper, "fromJson", "", type);
+            writer = value -> (String) invoke(mapper, write, value, isGeneric ? type : value.getClass());
+            reader = json -> (T) invoke(mapper, read, json, type);
+        } else {
+            Object javaType = call(mapper, "constructType", type);
+            Object target = isGeneric ? call(mapper, "writerFor", javaType) : mapper;
+            Method write = Calls.method(target, "writeValueAsString", "");
+            Method read = Calls.method(mapper, "readValue", "", javaType);
+            writer = value -> (String) invoke(target, write, value);
+            reader = json -> (T) invoke(mapper, read, json, javaType);
         }
     }
 
-    private JsonMapping(
-            Object mapper, Method write, Method read, Class<T> mapped, Object type, boolean isAlwaysStrict) {
-        this.isAlwaysStrict = isAlwaysStrict;
-        this.mapped = mapped;
-        this.mapper = mapper;
-        this.write = write;
-        this.read = read;
-        this.type = type;
-        this.zeroesAbsent = false;
-        this.schemaVersion = 0;
+    /** The JSON {@code null} is read as null, like a tombstone. */
+    @SuppressWarnings("NullAway")
+    private static Object invoke(Object target, Method method, Object... arguments) {
+        return Calls.invoke(target, method, arguments);
     }
 
-    private JsonMapping(JsonMapping<T> other, boolean zeroesAbsent, int schemaVersion) {
-        this.isAlwaysStrict = other.isAlwaysStrict;
-        this.mapped = other.mapped;
-        this.mapper = other.mapper;
-        this.write = other.write;
-        this.read = other.read;
-        this.type = other.type;
-        this.zeroesAbsent = zeroesAbsent;
-        this.schemaVersion = schemaVersion;
+    static <T> Serde<T> of(Type type) {
+        return new JsonMapping<>(DefaultMapper.of(type), type, new Options(true, false, 0));
     }
 
-    Serde<T> withAbsentAsZero() {
-        return new JsonMapping<>(this, true, schemaVersion);
+    static <T> Serde<T> of(Object mapper, Type type) {
+        JsonMapping<T> mapping = new JsonMapping<>(mapper, type, new Options(false, false, 0));
+        if (mapping.isJsonb()) {
+            DefaultMapper.requireNoAlias(type);
+        }
+        return mapping;
+    }
+
+    static <T> Serde<T> withAbsentAsZero(Object mapper, Type type) {
+        return new JsonMapping<>(mapper, type, new Options(false, true, 0));
     }
 
     @Override
@@ -87,169 +102,11 @@ final class JsonMapping<T> implements Serde<T> {
         if (version < 1) {
             throw new IllegalArgumentException("The versions of a subject begin with 1, not " + version + ".");
         }
-        return new JsonMapping<>(this, zeroesAbsent, version);
+        return new JsonMapping<>(mapper, type, new Options(options.isDefaultMapper(), options.zeroesAbsent(), version));
     }
 
-    static <T> JsonMapping<T> of(Object mapper, Class<T> type) {
-        return of(mapper, type, false);
-    }
-
-    private static <T> JsonMapping<T> of(Object mapper, Class<T> type, boolean isOwn) {
-        ClassLoader loader = mapper.getClass().getClassLoader();
-        Class<?> api = Stream.of(JSONB + "Jsonb", JACKSON_3 + "ObjectMapper", JACKSON_2 + "ObjectMapper")
-                .flatMap(name -> find(name, loader).stream())
-                .filter(one -> one.isInstance(mapper))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("The mapper must be a Jsonb or an ObjectMapper, not a "
-                        + mapper.getClass().getName() + "."));
-        try {
-            if (api.getName().startsWith(JSONB)) {
-                return new JsonMapping<>(
-                        mapper,
-                        api.getMethod("toJson", Object.class),
-                        api.getMethod("fromJson", String.class, Type.class),
-                        type,
-                        type,
-                        false);
-            }
-            Method typeOf = api.getMethod("constructType", Type.class);
-            return new JsonMapping<>(
-                    mapper,
-                    api.getMethod("writeValueAsString", Object.class),
-                    api.getMethod("readValue", String.class, typeOf.getReturnType()),
-                    type,
-                    typeOf.invoke(mapper, type),
-                    isOwn);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("This version of " + api.getName() + " is not supported.", e);
-        }
-    }
-
-    /** Prefers Jackson, which maps more classes, unless annotations of JSON-B are used. Jackson 3 would ignore some of Jackson 2. */
-    static <T> Serde<T> of(Class<T> type) {
-        ClassLoader loader = Stream.of(
-                        type.getClassLoader(),
-                        Thread.currentThread().getContextClassLoader(),
-                        JsonMapping.class.getClassLoader())
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow();
-        try {
-            ClassShape shape = new ClassShape(type);
-            Optional<Object> mapper = Optional.empty();
-            for (String version : shape.hasAnnotation(JSONB)
-                    ? List.<String>of()
-                    : shape.hasAnnotation(JACKSON_2) ? List.of(JACKSON_2) : List.of(JACKSON_3, JACKSON_2)) {
-                mapper = mapper.isPresent() ? mapper : jackson(version, loader);
-            }
-            if (mapper.isEmpty()) {
-                mapper = jsonb(loader);
-                mapper.ifPresent(found -> shape.classes().forEach(JsonMapping::requireFitForJsonb));
-            }
-            return of(
-                    mapper.orElseThrow(
-                            () -> new IllegalStateException(
-                                    "Serde.json needs JSON-B or Jackson. Add"
-                                            + " org.eclipse:yasson or com.fasterxml.jackson.core:jackson-databind to the application.")),
-                    type,
-                    true);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot create a JSON mapper. Pass your own to Serde.json.", e);
-        }
-    }
-
-    private static void requireNoAlias(Class<?> type) {
-        if (new ClassShape(type).hasAnnotation("JsonAlias(")) {
-            throw new IllegalArgumentException("JSON-B ignores @JsonAlias in " + type.getName()
-                    + ". Keep the old name with @JsonbProperty, or use Jackson.");
-        }
-    }
-
-    Serde<T> requireKnownAnnotations() {
-        if (isJsonb()) {
-            requireNoAlias(mapped);
-        }
-        return this;
-    }
-
-    /** JSON-B would fail only at the first record, as if the record were at fault. */
-    private static void requireFitForJsonb(Class<?> type) {
-        requireNoAlias(type);
-        if (!type.isRecord() || new ClassShape(type).hasAnnotation(JSONB + "annotation.JsonbType")) {
-            return;
-        }
-        if (!Modifier.isPublic(type.getModifiers())) {
-            throw new IllegalArgumentException("JSON-B cannot map " + type.getName() + ". Make the record public.");
-        }
-        if (type.getDeclaredConstructors().length > 1 && !new ClassShape(type).hasAnnotation("JsonbCreator")) {
-            throw new IllegalArgumentException(
-                    "JSON-B cannot read " + type.getName() + ". Mark one of its constructors with @JsonbCreator.");
-        }
-    }
-
-    /** Writes nulls and base64 as Jackson does: a typed topic would put its default in the place of a missing field. */
-    private static Optional<Object> jsonb(ClassLoader loader) throws ReflectiveOperationException {
-        Class<?> settings = find(JSONB + "JsonbConfig", loader).orElse(null);
-        if (settings == null) {
-            return Optional.empty();
-        }
-        Object config = settings.getConstructor().newInstance();
-        settings.getMethod("withNullValues", Boolean.class).invoke(config, true);
-        settings.getMethod("withBinaryDataStrategy", String.class).invoke(config, "BASE_64");
-        try {
-            return Optional.of(loader.loadClass(JSONB + "JsonbBuilder")
-                    .getMethod("create", settings)
-                    .invoke(null, config));
-        } catch (InvocationTargetException withoutProvider) {
-            return Optional.empty();
-        }
-    }
-
-    /** Ignores unknown members, so that producers can add some, and writes times as text. */
-    private static Optional<Object> jackson(String version, ClassLoader loader) throws ReflectiveOperationException {
-        Class<?> mapper = find(version + "json.JsonMapper", loader).orElse(null);
-        if (mapper == null) {
-            return Optional.empty();
-        }
-        Object builder = mapper.getMethod("builder").invoke(null);
-        builder.getClass().getMethod("findAndAddModules").invoke(builder);
-        Class<?> reading = loader.loadClass(version + "DeserializationFeature");
-        configure(builder, reading, "FAIL_ON_UNKNOWN_PROPERTIES", false);
-        configure(builder, reading, "USE_BIG_DECIMAL_FOR_FLOATS", true);
-        configure(builder, reading, "FAIL_ON_TRAILING_TOKENS", true);
-        configure(builder, reading, "ACCEPT_FLOAT_AS_INT", false);
-        boolean isOld = version.equals(JACKSON_2);
-        Class<?> times = loader.loadClass(version + (isOld ? "SerializationFeature" : "cfg.DateTimeFeature"));
-        configure(builder, times, "WRITE_DATES_AS_TIMESTAMPS", false);
-        configure(builder, times, "WRITE_DATES_WITH_ZONE_ID", true);
-        configure(builder, times, "WRITE_DURATIONS_AS_TIMESTAMPS", false);
-        configure(builder, isOld ? reading : times, "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
-        return Optional.of(builder.getClass().getMethod("build").invoke(builder));
-    }
-
-    private static void configure(Object builder, Class<?> features, String name, boolean isOn)
-            throws ReflectiveOperationException {
-        Object feature = features.getField(name).get(null);
-        method(builder.getClass(), "configure", feature).invoke(builder, feature, isOn);
-    }
-
-    /** The method of this name that takes the feature first. */
-    private static Method method(Class<?> type, String name, Object feature) throws NoSuchMethodException {
-        return Arrays.stream(type.getMethods())
-                .filter(method -> method.getName().equals(name)
-                        && !method.isVarArgs()
-                        && method.getParameterCount() > 0
-                        && method.getParameterTypes()[0].isInstance(feature))
-                .findFirst()
-                .orElseThrow(() -> new NoSuchMethodException(name + " for " + feature));
-    }
-
-    private static Optional<Class<?>> find(String name, @Nullable ClassLoader loader) {
-        try {
-            return Optional.of(Class.forName(name, false, loader));
-        } catch (ClassNotFoundException absent) {
-            return Optional.empty();
-        }
+    private boolean isJsonb() {
+        return api.getName().startsWith(DefaultMapper.JSONB);
     }
 
     @Override
@@ -257,17 +114,18 @@ final class JsonMapping<T> implements Serde<T> {
         return Form.JSON;
     }
 
-    /** The fields of the class as the mapper names them, by which a node selects the version of a schema. */
-    List<String> fields() {
-        List<String> own = described().fields();
-        return schemaVersion == 0
+    /** The fields that the mapper writes or reads, by which a node selects the version of a schema. */
+    List<String> fields(boolean isWriting) {
+        List<String> own = described(isWriting).list();
+        return options.schemaVersion() == 0
                 ? own
-                : Stream.concat(Stream.of("#:" + schemaVersion), own.stream()).toList();
+                : Stream.concat(Stream.of("#:" + options.schemaVersion()), own.stream())
+                        .toList();
     }
 
     boolean lacksMember(ByteBuffer json) {
         try {
-            return described()
+            return described(false)
                     .values()
                     .lacksMember(StandardCharsets.UTF_8.decode(json.duplicate()).toString());
         } catch (RuntimeException reportedByTheMapper) {
@@ -275,16 +133,12 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    private Description described() {
-        Description known = description;
-        if (known == null) {
-            Optional<FieldNaming> naming = FieldNaming.ofProbe(probe());
-            ClassShape shape = new ClassShape(mapped, naming.orElse(FieldNaming.LOWER_CAMEL_CASE));
-            // with another way of naming, the fields are unknown, and records are read as they were written
-            known = new Description(naming.isPresent() ? shape.fields() : List.of(), shape.values());
-            description = known;
-        }
-        return known;
+    private ClassFields described(boolean isWriting) {
+        return fields.computeIfAbsent(
+                isWriting,
+                same -> new ClassFields(
+                        isJsonb() ? JsonbModel.of(mapper, type) : JacksonModel.of(mapper, type, isWriting),
+                        (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type)));
     }
 
     /**
@@ -292,106 +146,74 @@ final class JsonMapping<T> implements Serde<T> {
      * With Jackson, an unknown field is an error if the class should have all.
      */
     Serde<T> strict(boolean isExact) {
-        return isJsonb() ? this : strictSerdes.computeIfAbsent(isExact, this::strictJackson);
-    }
-
-    private boolean isJsonb() {
-        return write.getName().equals("toJson");
+        return strictSerdes.computeIfAbsent(isExact, same -> {
+            Function<String, T> read = isJsonb() ? reader : strictJackson(isExact);
+            return Serde.of(this::toBytes, bytes -> {
+                String json = text(ByteBuffer.wrap(bytes));
+                T value = read.apply(json);
+                described(false)
+                        .values()
+                        .check(
+                                json,
+                                options.isDefaultMapper() && !isJsonb(),
+                                () -> options.zeroesAbsent() ? json : writer.apply(value));
+                return value;
+            });
+        });
     }
 
     @SuppressWarnings("unchecked")
-    private Serde<T> strictJackson(boolean isExact) {
-        try {
-            Class<?> api = write.getDeclaringClass();
-            Method readerFor = api.getMethod("readerFor", Class.class);
-            Class<?> readers = readerFor.getReturnType();
-            Object reader = readerFor.invoke(mapper, mapped);
-            for (String name : List.of("NULL_FOR_PRIMITIVES", "NUMBERS_FOR_ENUMS", "UNKNOWN_PROPERTIES")) {
-                boolean hasMoved = name.endsWith("ENUMS") && api.getName().startsWith(JACKSON_3);
-                Object feature = Class.forName(
-                                api.getPackageName() + (hasMoved ? ".cfg.EnumFeature" : ".DeserializationFeature"),
-                                true,
-                                api.getClassLoader())
-                        .getField("FAIL_ON_" + name)
-                        .get(null);
-                // Jackson takes an absent primitive for a null, so ValueCheck looks for nulls
-                boolean fails = name.endsWith("ENUMS") || (isExact && name.startsWith("UNKNOWN"));
-                reader = method(readers, fails ? "with" : "without", feature).invoke(reader, feature);
+    private Function<String, T> strictJackson(boolean isExact) {
+        Object strict = call(mapper, "readerFor", call(mapper, "constructType", type));
+        for (String name : List.of("NULL_FOR_PRIMITIVES", "NUMBERS_FOR_ENUMS", "UNKNOWN_PROPERTIES")) {
+            boolean hasMoved = name.endsWith("ENUMS") && api.getName().startsWith(DefaultMapper.JACKSON_3);
+            // Jackson takes an absent primitive for a null, so ValueCheck looks for nulls
+            boolean fails = name.endsWith("ENUMS") || (isExact && name.startsWith("UNKNOWN"));
+            strict = call(
+                    strict,
+                    fails ? "with" : "without",
+                    feature(hasMoved ? ".cfg.EnumFeature" : ".DeserializationFeature", "FAIL_ON_" + name));
+        }
+        Object configured = strict;
+        Method read = Calls.method(configured, "readValue", "");
+        return json -> {
+            try {
+                return (T) invoke(configured, read, json);
+            } catch (RuntimeException e) {
+                Throwable cause =
+                        e instanceof IllegalArgumentException ? Objects.requireNonNullElse(e.getCause(), e) : e;
+                throw cause.getClass().getSimpleName().equals("UnrecognizedPropertyException")
+                        ? new Calls.UnmappableClass(cause)
+                        : e;
             }
-            Object configured = reader;
-            Method readValue = readers.getMethod("readValue", String.class);
-            return Serde.of(this::toBytes, json -> {
-                String text = new String(json, StandardCharsets.UTF_8);
-                try {
-                    T value = (T) call(configured, readValue, text);
-                    check(text, value);
-                    return value;
-                } catch (RuntimeException e) {
-                    Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
-                    throw cause.getClass().getSimpleName().equals("UnrecognizedPropertyException")
-                            ? new UnmappableClass(cause)
-                            : e;
-                }
-            });
+        };
+    }
+
+    private Object feature(String owner, String name) {
+        try {
+            return Class.forName(api.getPackageName() + owner, true, api.getClassLoader())
+                    .getField(name)
+                    .get(null);
         } catch (ReflectiveOperationException e) {
             throw new DataException("This version of Jackson is not supported: " + e, e);
         }
     }
 
-    private void check(String json, T value) {
-        described()
-                .values()
-                .check(json, isAlwaysStrict, () -> zeroesAbsent ? json : (String) call(mapper, write, value));
-    }
-
-    private String probe() {
-        try {
-            return call(mapper, write, new Probe(1)).toString();
-        } catch (RuntimeException withoutRecords) {
-            return "twoWords";
-        }
-    }
-
     @Override
     public byte[] toBytes(T value) {
-        return ((String) call(mapper, write, value)).getBytes(StandardCharsets.UTF_8);
+        return writer.apply(value).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
-    @SuppressWarnings("unchecked")
     public T fromBytes(ByteBuffer bytes) {
-        try {
-            String json = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(bytes.duplicate())
-                    .toString();
-            if (isAlwaysStrict) {
-                return strict(false).fromBytes(bytes);
-            }
-            T value = (T) call(mapper, read, json, type);
-            check(json, value);
-            return value;
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("the data is not UTF-8", e);
-        }
+        return options.isDefaultMapper() ? strict(false).fromBytes(bytes) : reader.apply(text(bytes));
     }
 
-    private static Object call(Object target, Method method, Object... arguments) {
+    private static String text(ByteBuffer bytes) {
         try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            if (cause instanceof Error error) {
-                throw error;
-            }
-            if (cause.getClass().getSimpleName().equals("InvalidDefinitionException")) {
-                throw new UnmappableClass(cause);
-            }
-            throw cause instanceof RuntimeException unchecked
-                    ? unchecked
-                    : new IllegalArgumentException(cause.getMessage(), cause);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("The JSON library is not accessible.", e);
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the data is not UTF-8", e);
         }
     }
 }

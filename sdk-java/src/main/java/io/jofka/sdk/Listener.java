@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Passes the records of a consumer group to a handler until it is closed. The records of a partition are handled one after the
@@ -27,6 +28,14 @@ public interface Listener extends AutoCloseable {
 
     /** False once the listener has been closed or has stopped by itself. */
     boolean isRunning();
+
+    /**
+     * Why the listener cannot work at the moment, for a health check: it has stopped, no node responds, its login is rejected, or one of
+     * its topics does not exist. Empty if nothing is known to be wrong.
+     */
+    default Optional<String> problem() {
+        return isRunning() ? Optional.empty() : Optional.of("It has stopped.");
+    }
 
     /**
      * Waits until the listener has ended; returns false if the time has passed before.

@@ -42,7 +42,7 @@ public final class ListenerBuilder<K, V> {
         return this;
     }
 
-    /** Reads all topics whose full name matches an RE2 pattern, including topics created later. */
+    /** Reads all topics whose full name matches an RE2 pattern, including topics created later, except for the dead-letter topic. */
     public ListenerBuilder<K, V> topicsMatching(String re2) {
         topics = List.of();
         pattern = re2;

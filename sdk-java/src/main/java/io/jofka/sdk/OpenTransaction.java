@@ -64,6 +64,10 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         return mayBeCommitted;
     }
 
+    boolean hasConsumers() {
+        return !reads.isEmpty();
+    }
+
     boolean isCommitted() {
         return isCommitted;
     }
@@ -190,7 +194,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         // without its producer, nothing of the transaction is on its way any more
         producer.abandon();
         try {
-            if (owner.abort()) {
+            if (owner.abort(!mayBeCommitted && !hasConsumers())) {
                 markCommitted();
                 return false;
             }
@@ -205,11 +209,11 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
             }
             throw e;
         }
-        isOver = true;
         aborts.add(UnconfirmedRecords.now());
         if (aborts.size() > REMEMBERED_ABORTS) {
             aborts.pollFirst();
         }
+        isOver = true;
         return true;
     }
 

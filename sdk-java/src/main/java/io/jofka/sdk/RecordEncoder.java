@@ -38,7 +38,7 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
 
     /** Returns the results of the first records, at least one. */
     List<ConvertedRecord> request(String topic, List<Map<String, Object>> members) {
-        return context.schemas().encode(topic, SchemaConversions.body(members, keys, values));
+        return context.schemas().encode(topic, SchemaConversions.body(members, keys, values, true));
     }
 
     /** @throws DataException if the record does not fit */

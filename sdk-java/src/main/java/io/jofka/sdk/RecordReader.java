@@ -10,6 +10,7 @@ import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.json.Json;
+import io.jofka.sdk.mapping.Calls;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -90,7 +91,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                     request.add(members(topic, next));
                 }
             }
-            Map<String, Object> body = SchemaConversions.body(request, keys, values);
+            Map<String, Object> body = SchemaConversions.body(request, keys, values, false);
             List<ConvertedRecord> results =
                     schemas.decode(topic, body, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
             for (int i = 0; i < Math.min(results.size(), indexes.size()); i++) {
@@ -251,7 +252,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
     private static void throwIfRecordIsNotAtFault(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
-            if (cause instanceof JsonMapping.UnmappableClass) {
+            if (cause instanceof Calls.UnmappableClass) {
                 throw new DataException("The serde cannot map its class: " + cause.getMessage(), cause);
             }
             boolean isUnknown = cause instanceof ProblemException problem

@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.LimitException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
@@ -13,16 +14,19 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions of one transactional id, one after another. */
+/** The transactions of one transactional id, one after another. Thread-safe. */
 final class RecordTransactions<K, V> implements Transactions<K, V> {
     /** The transaction is lost, but the next one may succeed. */
     private static final Set<Fault> ABORTABLE = EnumSet.of(
             Fault.TRANSACTION_ABORTABLE,
             Fault.FENCED_TRANSACTIONAL_ID,
             Fault.FENCED_PRODUCER,
+            Fault.INVALID_PRODUCER_ID_MAPPING,
             Fault.INVALID_TXN_STATE,
             Fault.SEQUENCE_GAP,
             Fault.UNKNOWN_PRODUCER_ID);
@@ -40,9 +44,15 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     private final Serde<V> values;
     private final TransactionOwner owner;
     private final NavigableSet<Long> aborts = new TreeSet<>();
-    private @Nullable OpenTransaction<K, V> latest;
     private final RateLimitedLog warnings = new RateLimitedLog();
-    private boolean isClosed;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private volatile boolean isClosed;
+
+    /** This and the field below are guarded by the turn. */
+    private @Nullable OpenTransaction<K, V> latest;
+
+    /** Whether {@link #run} has given up the latest transaction without being able to abort it. */
+    private boolean needsAbort;
 
     RecordTransactions(ClientContext context, String id, ProducerConfig config, Serde<K> keys, Serde<V> values) {
         this.context = context;
@@ -54,12 +64,31 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
 
     @Override
     public Transaction<K, V> begin() {
-        return open();
+        return inTurn(this::open);
+    }
+
+    /** Waits for the calls of other threads. */
+    private <T> T inTurn(Supplier<T> call) {
+        try {
+            // a thread that is interrupted may still store its last records
+            if ((turn.hasQueuedThreads() || !turn.tryLock())
+                    && !turn.tryLock(config.settings().deliveryTimeout().toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new LimitException("The transactions of other threads have not ended in time.", true);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnreachableException("Interrupted while waiting for the transactions of other threads.", e);
+        }
+        try {
+            return call.get();
+        } finally {
+            turn.unlock();
+        }
     }
 
     @Override
     public Transaction<K, V> begin(io.jofka.sdk.Consumer<?, ?> consumer) {
-        OpenTransaction<K, V> transaction = open();
+        OpenTransaction<K, V> transaction = inTurn(this::open);
         try {
             transaction.readFrom(consumer);
         } catch (RuntimeException e) {
@@ -74,6 +103,9 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
             throw new IllegalStateException("The transactions are closed.");
         }
         OpenTransaction<K, V> before = latest;
+        if (before != null && needsAbort) {
+            finishAbort(before);
+        }
         if (before != null && !before.isOver()) {
             throw new IllegalStateException("The previous transaction is still open.");
         }
@@ -84,17 +116,28 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         return next;
     }
 
+    private void finishAbort(OpenTransaction<K, V> before) {
+        try {
+            before.abort();
+            needsAbort = false;
+        } catch (JofkaException e) {
+            throw e.isOutcomeUnknown()
+                    ? new UnreachableException("The previous transaction cannot be ended yet. " + e.getMessage(), e)
+                    : e;
+        }
+    }
+
     @Override
     public boolean run(io.jofka.sdk.Consumer<?, ?> consumer, Consumer<Transaction<K, V>> work) {
-        return runOpen(true, transaction -> {
+        return inTurn(() -> runOpen(true, transaction -> {
             transaction.readFrom(consumer);
             work.accept(transaction);
-        });
+        }));
     }
 
     @Override
     public boolean run(Consumer<Transaction<K, V>> work) {
-        return runOpen(false, work::accept);
+        return inTurn(() -> runOpen(false, work::accept));
     }
 
     /** @param pollsAgain whether the caller is a loop that gets the same records from its next poll */
@@ -154,6 +197,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
             } catch (JofkaException failed) {
                 failed.addSuppressed(why);
                 if (transaction.isOver() || !failed.isTransient()) {
+                    needsAbort = !transaction.hasConsumers();
                     throw failed;
                 }
                 if (pause(backoff, end)) {
@@ -163,9 +207,17 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 if (pollsAgain && !transaction.mayBeCommitted() && warnIfRecoverable(failed)) {
                     end = System.nanoTime()
                             + config.settings().deliveryTimeout().toNanos();
-                } else {
+                } else if (transaction.hasConsumers()) {
+                    // they may poll again before it is known which records they must return
                     isClosed = true;
                     throw new UnknownOutcomeException(OpenTransaction.UNKNOWN, failed);
+                } else {
+                    needsAbort = true;
+                    throw transaction.mayBeCommitted()
+                            ? new UnknownOutcomeException(
+                                    "It is not known whether the transaction was committed.", failed)
+                            : new UnreachableException(
+                                    "Nothing of the transaction is visible. " + failed.getMessage(), failed);
                 }
             }
         }
@@ -209,9 +261,14 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     @Override
     public void close() {
         isClosed = true;
-        OpenTransaction<K, V> open = latest;
-        if (open != null) {
-            open.abort();
+        turn.lock();
+        try {
+            OpenTransaction<K, V> open = latest;
+            if (open != null) {
+                open.abort();
+            }
+        } finally {
+            turn.unlock();
         }
     }
 }

@@ -57,7 +57,7 @@ final class SchemaConversions {
         }
         long age = System.nanoTime() - known.atNanos();
         if (age > MAX_AGE_NANOS / 2 && age < MAX_AGE_NANOS && refreshing.add(topic)) {
-            Threads.virtualExecutor("jofka-schemas").execute(() -> refresh(topic));
+            Threads.cheapExecutor("jofka-schemas").execute(() -> refresh(topic));
         }
         return age < MAX_AGE_NANOS;
     }
@@ -106,12 +106,18 @@ final class SchemaConversions {
     }
 
     /** The body of a request. The fields of the classes select the versions of the schemas. */
-    static Map<String, Object> body(List<Map<String, Object>> records, Serde<?> keys, Serde<?> values) {
-        return Map.of("records", records, "keyFields", fields(keys), "valueFields", fields(values));
+    static Map<String, Object> body(
+            List<Map<String, Object>> records, Serde<?> keys, Serde<?> values, boolean isWriting) {
+        return Map.of(
+                "records", records, "keyFields", fields(keys, isWriting), "valueFields", fields(values, isWriting));
     }
 
-    private static List<String> fields(Serde<?> serde) {
-        return serde instanceof JsonMapping<?> mapping ? mapping.fields() : List.of();
+    private static List<String> fields(Serde<?> serde, boolean isWriting) {
+        try {
+            return serde instanceof JsonMapping<?> mapping ? mapping.fields(isWriting) : List.of();
+        } catch (RuntimeException e) {
+            throw new DataException("The serde cannot map its class: " + e.getMessage(), e);
+        }
     }
 
     /** Returns the results of the first records, at least one. */

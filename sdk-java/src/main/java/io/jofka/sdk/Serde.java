@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
@@ -47,13 +48,23 @@ public interface Serde<T> {
         return JsonMapping.of(type);
     }
 
+    /** Like {@link #json(Class)}, for a generic type such as {@code new TypeReference<Event<Order>>() {}.getType()}. */
+    static <T> Serde<T> json(Type type) {
+        return JsonMapping.of(type);
+    }
+
     /**
-     * Objects as JSON, with the application's own settings.
+     * Objects as JSON, with the application's own settings. In a topic without a schema, whatever the mapper reads is accepted.
      *
      * @param mapper a {@code Jsonb}, or an {@code ObjectMapper} of Jackson 2 or 3
      */
     static <T> Serde<T> json(Object mapper, Class<T> type) {
-        return JsonMapping.of(mapper, type).requireKnownAnnotations();
+        return JsonMapping.of(mapper, type);
+    }
+
+    /** Like {@link #json(Object, Class)}, for a generic type. */
+    static <T> Serde<T> json(Object mapper, Type type) {
+        return JsonMapping.of(mapper, type);
     }
 
     /**

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 /**
  * Transactions of one transactional id: what a transaction sends, and the offsets of what was read for it, becomes visible
- * together or not at all. For one thread at a time, and one transaction at a time.
+ * together or not at all. There is one transaction at a time: any thread may call {@code run}, and waits for the calls of others.
  *
  * <pre>{@code
  * while (running) {

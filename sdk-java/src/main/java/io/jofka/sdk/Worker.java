@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.CloseActions;
@@ -8,6 +9,7 @@ import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,6 +37,9 @@ public final class Worker implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Completion completion = new Completion();
     private final Runnable onClientClose = this::abort;
+
+    /** Null if the last request for jobs has succeeded. */
+    private volatile @Nullable String receiveFailure;
 
     Worker(QueueCalls calls, int concurrency, Duration maxJobTime, JobRunner<?, ?> jobs) {
         this.calls = calls;
@@ -87,8 +92,9 @@ public final class Worker implements AutoCloseable {
     private void receive(int free) throws InterruptedException {
         int unused = free;
         try {
-            for (Map<String, @Nullable Object> record :
-                    isRunning() ? calls.receive(free) : List.<Map<String, @Nullable Object>>of()) {
+            List<Map<String, @Nullable Object>> records = isRunning() ? calls.receive(free) : List.of();
+            receiveFailure = null;
+            for (Map<String, @Nullable Object> record : records) {
                 LockedJob job = locks.add(String.valueOf(record.get("receipt")));
                 // the record may crash this process, so the other jobs end first, and it takes all slots
                 boolean runsAlone = Boolean.TRUE.equals(record.get("runAlone"));
@@ -109,9 +115,11 @@ public final class Worker implements AutoCloseable {
             if (calls.nodes().isClosed()
                     || (failure instanceof ProblemException rejection
                             && rejection.problem().status() / 100 == 4
-                            && !rejection.isRetriable())) {
+                            && !rejection.isRetriable()
+                            && !rejection.is(Fault.UNAUTHENTICATED))) {
                 throw failure;
             }
+            receiveFailure = failure.getMessage();
             jobs.outages().warn("Cannot receive from queue " + calls.queue() + "; retrying: " + failure.getMessage());
             closing.await(PAUSE_MS, TimeUnit.MILLISECONDS);
         } finally {
@@ -131,6 +139,13 @@ public final class Worker implements AutoCloseable {
     /** False once the worker has been closed or has stopped by itself. */
     public boolean isRunning() {
         return closing.getCount() > 0;
+    }
+
+    /** Why the worker cannot get jobs at the moment, for a health check; empty if nothing is known to be wrong. */
+    public Optional<String> problem() {
+        return isRunning()
+                ? calls.nodes().outage().or(() -> Optional.ofNullable(receiveFailure))
+                : Optional.of(completion.reason());
     }
 
     /** Like {@link #await(Duration)}, without a time limit. */

@@ -16,6 +16,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.jofka.sdk.mapping.Calls;
+import io.jofka.sdk.mapping.JsonbModel;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.io.IOException;
@@ -116,8 +118,7 @@ public class JsonMappingTest {
         String valid = "{\"id\":1,\"day\":\"MONDAY\"}";
         assertThat(readAndWrite(mapping.strict(true), valid), is(valid));
         assertThat(readAndWrite(mapping.strict(false), valid.replace("}", ",\"more\":1}")), is(valid));
-        assertThrows(
-                JsonMapping.UnmappableClass.class, () -> readAndWrite(mapping.strict(true), "{\"id\":1,\"more\":1}"));
+        assertThrows(Calls.UnmappableClass.class, () -> readAndWrite(mapping.strict(true), "{\"id\":1,\"more\":1}"));
         for (String guess : List.of("{\"id\":null}", "{\"id\":1,\"day\":2}", "{\"id\":5000000000}")) {
             assertThrows(RuntimeException.class, () -> readAndWrite(mapping.strict(false), guess), guess);
         }
@@ -135,11 +136,11 @@ public class JsonMappingTest {
     @Test
     void fieldsAreNamedAsTheMapperNamesThem() {
         assertThat(
-                ((JsonMapping<Outer>) Serde.json(Outer.class)).fields(),
+                ((JsonMapping<Outer>) Serde.json(Outer.class)).fields(false),
                 containsInAnyOrder(
                         "@:Outer", "lines:object[]?", "lines.order_id:long", "parts:any?", "totalCents:int"));
         ObjectMapper snakes = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
-        assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(), hasItem("total_cents:int"));
+        assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(false), hasItem("total_cents:int"));
     }
 
     @Test
@@ -149,8 +150,7 @@ public class JsonMappingTest {
                         .getMessage(),
                 containsString("public"));
         assertThrows(
-                JsonMapping.UnmappableClass.class,
-                () -> readAndWrite(Serde.json(new ObjectMapper(), Order.class), JSON));
+                Calls.UnmappableClass.class, () -> readAndWrite(Serde.json(new ObjectMapper(), Order.class), JSON));
     }
 
     @Test
@@ -171,7 +171,7 @@ public class JsonMappingTest {
     @ParameterizedTest
     @ValueSource(strings = {"5000000000", "2.5", "1e30"})
     void jsonbTruncatesNoNumber(String number) {
-        Serde<JsonMapping.Probe> serde = Serde.json(JsonbBuilder.create(), JsonMapping.Probe.class);
+        Serde<JsonbModel.Probe> serde = typed(Serde.json(JsonbBuilder.create(), JsonbModel.Probe.class));
         var failure = assertThrows(
                 IllegalArgumentException.class, () -> readAndWrite(serde, "{\"twoWords\":" + number + "}"));
         assertThat(failure.getMessage(), containsString("'twoWords' cannot hold"));
@@ -198,8 +198,8 @@ public class JsonMappingTest {
     void noMapperRoundsANumberOrInventsAZero(String members) {
         for (Serde<Reading> serde : List.of(
                 Serde.json(Reading.class),
-                Serde.json(new ObjectMapper(), Reading.class),
-                Serde.json(JsonbBuilder.create(), Reading.class))) {
+                typed(Serde.json(new ObjectMapper(), Reading.class)),
+                typed(Serde.json(JsonbBuilder.create(), Reading.class)))) {
             assertThrows(
                     IllegalArgumentException.class, () -> readAndWrite(serde, json("{'ok':true," + members + "}")));
             for (String level : List.of("0.1", "0.100000001", "0.10000000149011612")) {
@@ -220,7 +220,12 @@ public class JsonMappingTest {
     @Test
     void anAbsentPrimitiveIsReadIfTheClassSaysWhatItMeans() {
         assertThat(readAndWrite(Serde.json(WithDefaults.class), "{}"), is(json("{'retries':3}")));
-        assertThat(readAndWrite(JsonSerde.of(JsonbBuilder.create(), Renamed.class), "{}"), is(json("{'id':0}")));
+        assertThat(readAndWrite(typed(JsonSerde.of(JsonbBuilder.create(), Renamed.class)), "{}"), is(json("{'id':0}")));
+    }
+
+    /** As it reads what a node has decoded. */
+    private static <T> Serde<T> typed(Serde<T> serde) {
+        return ((JsonMapping<T>) serde).strict(false);
     }
 
     private static String json(String singleQuoted) {

@@ -6,6 +6,7 @@ import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
+import io.jofka.sdk.http.NotSent;
 import io.jofka.sdk.http.Transport;
 import io.jofka.sdk.json.Json;
 import java.io.IOException;
@@ -29,6 +30,10 @@ final class SimulatedTransactions implements Transport {
     /** Commits that are done, but whose response is lost. */
     final AtomicInteger lostCommits = new AtomicInteger();
 
+    /** While this is set, no request arrives. */
+    volatile boolean isAway;
+
+    private boolean hasExpired;
     private final List<String> committed = new ArrayList<>();
     private final List<String> open = new ArrayList<>();
     private int epoch = -1;
@@ -44,9 +49,20 @@ final class SimulatedTransactions implements Transport {
         end("abort");
     }
 
+    /** As after a week without a transaction. */
+    synchronized void expire() {
+        hasExpired = true;
+    }
+
     @Override
     public synchronized HttpResponse exchange(URI node, HttpRequest request) throws IOException {
         String path = request.path();
+        hasExpired &= !request.method().equals("PUT");
+        if (isAway) {
+            throw new NotSent("no route", new IOException());
+        } else if (hasExpired && request.method().equals("POST")) {
+            return rejected(Fault.INVALID_PRODUCER_ID_MAPPING);
+        }
         if (path.startsWith("/api/v1/transactions/")) {
             return request.method().equals("PUT") ? takeOver() : end(path, request);
         }

@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,7 +16,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +54,52 @@ class TransactionsTest {
         aborted.abort();
         run("3");
         assertThat(node.committed(), contains("1", "2", "3"));
+    }
+
+    @Test
+    void theCallsOfSeveralThreadsWaitForEachOther() throws Exception {
+        List<String> values =
+                IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        try {
+            for (Future<Boolean> result : threads.invokeAll(values.stream()
+                    .<Callable<Boolean>>map(value -> () -> run(value))
+                    .toList())) {
+                assertThat(result.get(), is(true));
+            }
+        } finally {
+            threads.shutdown();
+        }
+        assertThat(node.committed(), containsInAnyOrder(values.toArray()));
+    }
+
+    @Test
+    void theCallAfterAnOutageFinishesTheAbortAndGoesOn() {
+        ClientConfig impatient = ClientConfig.of("http://n").timeout(Duration.ofMillis(1));
+        try (JofkaClient other = new JofkaClient(impatient, node);
+                Transactions<String, String> own = other.transactions(
+                        "t", new ProducerConfig().deliveryTimeout(Duration.ofMillis(1)), Serde.text(), Serde.text())) {
+            assertThrows(
+                    UnreachableException.class,
+                    () -> own.run(transaction -> {
+                        transaction.send("topic", "lost");
+                        node.isAway = true;
+                    }));
+            assertThrows(UnreachableException.class, () -> own.run(transaction -> attempts.incrementAndGet()));
+            node.isAway = false;
+
+            assertThat(own.run(transaction -> {}), is(true));
+        }
+        assertThat(attempts.get(), is(0));
+        assertThat(node.committed(), empty());
+    }
+
+    @Test
+    void anIdThatHasExpiredIsTakenAgain() {
+        run("1");
+        node.expire();
+        assertThat(run("2"), is(true));
+        assertThat(node.committed(), contains("1", "2"));
     }
 
     @Test

@@ -53,9 +53,17 @@ public final class JsonScanner {
         return json;
     }
 
-    /** For texts that stay JSON or become Java strings. {@link #text} cannot encode them. */
+    /** For texts that stay JSON, become Java strings or are only compared. {@link #text} replaces them with U+FFFD. */
     public void allowUnpairedSurrogates() {
         allowsUnpairedSurrogates = true;
+    }
+
+    /** Like {@link #value}, for JSON that is kept as it is written, so that it may have unpaired surrogates. */
+    public void verbatimValue() {
+        boolean allowed = allowsUnpairedSurrogates;
+        allowsUnpairedSurrogates = true;
+        value();
+        allowsUnpairedSurrogates = allowed;
     }
 
     /** Array index of the next byte. */

@@ -23,7 +23,7 @@ public final class JsonText {
         return value;
     }
 
-    /** The text of a validated string token with escapes, in UTF-8. */
+    /** The text of a validated string token with escapes, in UTF-8. An unpaired surrogate becomes U+FFFD. */
     public static ByteBuffer unescape(byte[] bytes, int from, int to) {
         byte[] out = new byte[to - from];
         int length = 0;
@@ -44,9 +44,11 @@ public final class JsonText {
                 case 'u' -> {
                     int code = hex4(bytes, at);
                     at += 4;
-                    if (Character.isHighSurrogate((char) code)) {
-                        code = Character.toCodePoint((char) code, (char) hex4(bytes, at + 2));
+                    if (at < to && Character.isSurrogatePair((char) code, escapedUnit(bytes, at))) {
+                        code = Character.toCodePoint((char) code, escapedUnit(bytes, at));
                         at += 6;
+                    } else if (Character.isSurrogate((char) code)) {
+                        code = 0xfffd;
                     }
                     length = encode(code, out, length);
                 }
@@ -150,7 +152,7 @@ public final class JsonText {
         return StandardCharsets.UTF_8.decode(utf8.duplicate()).toString();
     }
 
-    /** Whether the bytes are exactly one JSON object or array, with optional white space around it. */
+    /** Whether the bytes are exactly one JSON object or array, with optional white space around it. See {@link JsonScanner#verbatimValue}. */
     public static boolean isObjectOrArray(byte[] bytes, int from, int to, int maxDepth) {
         int at = from;
         while (at < to && (bytes[at] == ' ' || bytes[at] == '\n' || bytes[at] == '\r' || bytes[at] == '\t')) {
@@ -159,12 +161,22 @@ public final class JsonText {
         if (at == to || (bytes[at] != '{' && bytes[at] != '[')) {
             return false;
         }
-        return isJson(bytes, at, to, maxDepth);
+        return isVerbatimJson(bytes, at, to, maxDepth);
     }
 
     /** Whether the bytes are exactly one JSON value. */
     public static boolean isJson(byte[] bytes, int from, int to, int maxDepth) {
+        return isOneValue(new JsonScanner(bytes, from, to, maxDepth));
+    }
+
+    /** Like {@link #isJson}, but allows unpaired surrogates. */
+    public static boolean isVerbatimJson(byte[] bytes, int from, int to, int maxDepth) {
         JsonScanner scanner = new JsonScanner(bytes, from, to, maxDepth);
+        scanner.allowUnpairedSurrogates();
+        return isOneValue(scanner);
+    }
+
+    private static boolean isOneValue(JsonScanner scanner) {
         try {
             scanner.value();
             scanner.expectEnd();

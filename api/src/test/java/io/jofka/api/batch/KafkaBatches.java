@@ -51,7 +51,7 @@ final class KafkaBatches {
                 RecordBatch.CURRENT_MAGIC_VALUE,
                 compression(shape.codec()),
                 shape.appendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
-                records.getFirst().offset(),
+                records.get(0).offset(),
                 shape.appendTimeMs(),
                 shape.producerId(),
                 shape.producerEpoch(),

@@ -114,7 +114,7 @@ class KafkaDifferentialTest {
             ByteBuffer theirs = MemoryRecords.withEndTransactionMarker(
                             77, 1_700_000_000_000L, 5, 4711, (short) 3, new EndTransactionMarker(type, 9))
                     .buffer();
-            LogRecord marker = BatchReader.of(theirs, 0, LIMITS).toList().getFirst();
+            LogRecord marker = BatchReader.of(theirs, 0, LIMITS).toList().get(0);
             assertThat(ControlRecord.parse(marker), is(Optional.of(new ControlRecord(outcome, 9))));
             ByteBuffer ours = new ControlRecord(outcome, 9).toBatch(77, 5, 4711, (short) 3, 1_700_000_000_000L);
             assertSameFields(outcome.name(), ours);

@@ -89,10 +89,7 @@ class KafkaHostileTest {
         if (check instanceof BatchCheck.Valid) {
             check = BatchChecks.records(batch, LIMITS);
         }
-        return switch (check) {
-            case BatchCheck.Valid valid -> "";
-            case BatchCheck.Invalid invalid -> invalid.detail();
-        };
+        return check instanceof BatchCheck.Invalid invalid ? invalid.detail() : "";
     }
 
     /** Null if Kafka refuses, by whatever it throws; a claimed size makes it run out of memory at times. */

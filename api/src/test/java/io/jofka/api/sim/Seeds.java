@@ -31,8 +31,7 @@ public final class Seeds {
         if (options.containsKey("seed")) {
             return new Seeds(number(options, "seed", 0));
         }
-        long count =
-                number(options, "seeds", Math.max(1, Math.ceilDiv(usual * number(options, "seeds.percent", 100), 100)));
+        long count = number(options, "seeds", Math.max(1, (usual * number(options, "seeds.percent", 100) + 99) / 100));
         long first = number(options, "first", number(options, "seeds.base", 1));
         return new Seeds(
                 LongStream.concat(LongStream.of(regressions), LongStream.range(first, Math.addExact(first, count)))
@@ -67,7 +66,7 @@ public final class Seeds {
         }
         if (first != null) {
             throw new AssertionError(
-                    "failed with -Dseed=" + failed.getFirst() + " (" + failed.size() + " of " + seeds.length
+                    "failed with -Dseed=" + failed.get(0) + " (" + failed.size() + " of " + seeds.length
                             + " seeds failed: " + failed.subList(0, Math.min(failed.size(), LISTED_FAILURES)) + "): "
                             + first.getMessage(),
                     first);

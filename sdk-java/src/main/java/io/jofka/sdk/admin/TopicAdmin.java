@@ -78,10 +78,14 @@ public final class TopicAdmin {
         try {
             return create(topic, partitions);
         } catch (ProblemException e) {
-            if (e.is(Fault.TOPIC_ALREADY_EXISTS)) {
-                return get(topic);
+            if (!e.is(Fault.TOPIC_ALREADY_EXISTS) && !e.is(Fault.FORBIDDEN)) {
+                throw e;
             }
-            throw e;
+            try {
+                return get(topic);
+            } catch (ProblemException absent) {
+                throw e.is(Fault.FORBIDDEN) ? e : absent;
+            }
         }
     }
 

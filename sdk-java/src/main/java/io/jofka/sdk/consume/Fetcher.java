@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches ahead into a {@link FetchBuffer} and returns records from it. Each fetch is one request to a leader, on its
- * own virtual thread. Buffered batches are not fetched again. Thread-safe.
+ * own thread. Buffered batches are not fetched again. Thread-safe.
  */
 public final class Fetcher implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.sdk");
@@ -238,7 +238,7 @@ public final class Fetcher implements AutoCloseable {
             for (int from = 0; from < fetches.size(); from += MAX_POSITIONS) {
                 List<InFlightFetch> batch = fetches.subList(from, Math.min(fetches.size(), from + MAX_POSITIONS));
                 running.merge(lane, 1, Integer::sum);
-                Thread thread = Threads.virtual("jofka-fetch", () -> fetchOrBreak(lane, batch));
+                Thread thread = Threads.cheap("jofka-fetch", () -> fetchOrBreak(lane, batch));
                 fetching.add(thread);
                 thread.start();
             }
@@ -326,7 +326,7 @@ public final class Fetcher implements AutoCloseable {
         try {
             return request(node, fetches);
         } catch (ProblemException e) {
-            if (!DENIALS.contains(e.problem().code())) {
+            if (e.isRetriable() || !DENIALS.contains(e.problem().code())) {
                 throw e;
             }
             return fetches.stream()

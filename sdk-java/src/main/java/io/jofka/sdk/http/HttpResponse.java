@@ -18,9 +18,15 @@ public final class HttpResponse {
     private final int status;
     private final Function<String, Optional<String>> headers;
     private final byte[] body;
+    private final boolean hasLoginEnded;
 
     /** {@code headers} returns the first value of a header and ignores the case of its name. */
     public HttpResponse(int status, Function<String, Optional<String>> headers, byte[] body) {
+        this(status, headers, body, false);
+    }
+
+    HttpResponse(int status, Function<String, Optional<String>> headers, byte[] body, boolean hasLoginEnded) {
+        this.hasLoginEnded = hasLoginEnded;
         this.status = status;
         this.headers = headers;
         this.body = body;
@@ -55,6 +61,11 @@ public final class HttpResponse {
         return status / 100 == 2;
     }
 
+    /** Whether this rejects the credentials of a client that has logged in before. Its problem can then be retried. */
+    boolean hasLoginEnded() {
+        return hasLoginEnded;
+    }
+
     /** Reads the body as a record of the REST contract. */
     public <T extends Record> T as(Class<T> type) {
         return Json.read(body, type);
@@ -76,7 +87,8 @@ public final class HttpResponse {
         Problem sent = sentProblem();
         boolean isOfNode = sent.fault().isPresent()
                 || (!sent.code().isEmpty() && sent.type().startsWith("/problems/"));
-        return isOfNode ? sent : ofRegistry().orElseGet(() -> ofGateway(sent));
+        Problem problem = isOfNode ? sent : ofRegistry().orElseGet(() -> ofGateway(sent));
+        return hasLoginEnded ? Problems.asRetriable(problem) : problem;
     }
 
     /** A schema registry has errors of its own. Those about subjects and schemas keep their numbers. */

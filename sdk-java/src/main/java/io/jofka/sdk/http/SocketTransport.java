@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -30,6 +31,9 @@ public final class SocketTransport implements Transport {
     /** A connection that has been idle for longer is tested before use: its node may have been restarted. */
     private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** A request that has this header gets no credentials of the client. */
+    private static final String AUTHORIZATION = "Authorization";
+
     private final Dialer dialer;
     private final SocketTimeouts timeouts;
     private final Supplier<String> authorization;
@@ -37,6 +41,7 @@ public final class SocketTransport implements Transport {
     private final Set<Connection> busy = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor deadlines;
     private final AtomicBoolean isSweeping = new AtomicBoolean();
+    private volatile boolean hasLoggedIn;
     private volatile boolean isClosed;
 
     /** {@code authorization} returns the value of the {@code Authorization} header for each request; empty for none. */
@@ -79,7 +84,8 @@ public final class SocketTransport implements Transport {
 
     @Override
     public HttpResponse exchange(URI node, HttpRequest request) throws IOException, InterruptedException {
-        byte[] text = head(node, request);
+        String caller = caller(request);
+        byte[] text = head(node, request, caller);
         Connection connection = connection(node);
         ScheduledFuture<?> deadline = deadline(connection, request);
         boolean isDone = false;
@@ -92,7 +98,7 @@ public final class SocketTransport implements Transport {
             // if the deadline has already fired, it closes the connection, which must not be reused then
             boolean isInTime = deadline.cancel(false);
             connection.setReadTimeout((int) timeouts.body().toMillis());
-            HttpResponse response = new HttpResponse(head.status(), head::header, connection.body(head));
+            HttpResponse response = response(head, connection.body(head), caller);
             isDone = isInTime && connection.isReusable();
             return response;
         } catch (IOException | RuntimeException e) {
@@ -105,7 +111,8 @@ public final class SocketTransport implements Transport {
 
     @Override
     public Streamed open(URI node, HttpRequest request) throws IOException, InterruptedException {
-        byte[] text = head(node, request);
+        String caller = caller(request);
+        byte[] text = head(node, request, caller);
         Connection connection = connection(node);
         ScheduledFuture<?> deadline = deadline(connection, request);
         boolean isOpen = false;
@@ -117,7 +124,7 @@ public final class SocketTransport implements Transport {
             byte[] body = isStream ? new byte[0] : connection.body(head);
             InputStream stream = isStream ? connection.stream(head) : InputStream.nullInputStream();
             isOpen = isStream;
-            return new Streamed(new HttpResponse(head.status(), head::header, body), stream);
+            return new Streamed(response(head, body, caller), stream);
         } catch (IOException | RuntimeException e) {
             throw toIoException(e, deadline, request);
         } finally {
@@ -158,7 +165,25 @@ public final class SocketTransport implements Transport {
         return e instanceof IOException broken ? broken : new IOException("cannot read the response: " + e, e);
     }
 
-    private byte[] head(URI node, HttpRequest request) {
+    /** The application may ask an identity provider here, which can be away for a while. */
+    private String caller(HttpRequest request) throws NotSent {
+        try {
+            return request.headers().containsKey(AUTHORIZATION) ? "" : Objects.requireNonNull(authorization.get());
+        } catch (Exception e) {
+            // also checked exceptions, which other languages of the JVM can throw
+            throw new NotSent("the credentials are not available (" + e + ")", e);
+        }
+    }
+
+    /** Credentials that have never worked are a mistake. Others have expired or were changed, which can pass. */
+    private HttpResponse response(Connection.Head head, byte[] body, String caller) {
+        if (!hasLoggedIn && !caller.isEmpty() && head.status() / 100 == 2) {
+            hasLoggedIn = true;
+        }
+        return new HttpResponse(head.status(), head::header, body, hasLoggedIn && head.status() == 401);
+    }
+
+    private static byte[] head(URI node, HttpRequest request, String caller) {
         StringBuilder head = new StringBuilder(256)
                 .append(request.method())
                 .append(' ')
@@ -167,10 +192,13 @@ public final class SocketTransport implements Transport {
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(node.getRawAuthority())
                 .append("\r\n");
-        request.headers().forEach((name, value) -> field(head, name, value));
-        String caller = authorization.get();
+        request.headers().forEach((name, value) -> {
+            if (!name.equals(AUTHORIZATION) || !value.isEmpty()) {
+                field(head, name, value);
+            }
+        });
         if (!caller.isEmpty()) {
-            field(head, "Authorization", caller);
+            field(head, AUTHORIZATION, caller);
         }
         if (request.body().hasRemaining() || !request.method().equals("GET")) {
             field(

@@ -46,6 +46,24 @@ public final class Problems {
         return Problem.of(fault, detail, "", "", -1);
     }
 
+    public static Problem asRetriable(Problem problem) {
+        return new Problem(
+                problem.type(),
+                problem.title(),
+                problem.status(),
+                problem.detail(),
+                problem.instance(),
+                problem.code(),
+                problem.kafkaErrorCode(),
+                true,
+                problem.requestId(),
+                problem.node(),
+                problem.errors(),
+                problem.logStartOffset(),
+                problem.supported(),
+                problem.leader());
+    }
+
     private static List<?> list(Map<String, @Nullable Object> members, String name) {
         return members.get(name) instanceof List<?> items ? items : List.of();
     }

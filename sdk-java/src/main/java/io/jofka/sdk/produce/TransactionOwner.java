@@ -15,6 +15,7 @@ import java.util.Map;
 public final class TransactionOwner {
     private final Nodes nodes;
     private final String address;
+    private final Map<String, Object> settings;
     private TransactionIdentity identity;
     private boolean hasSentCommit;
 
@@ -22,7 +23,8 @@ public final class TransactionOwner {
     public TransactionOwner(Nodes nodes, String id, Duration timeout) {
         this.nodes = nodes;
         this.address = "/api/v1/transactions/" + HttpRequest.encoded(id);
-        this.identity = send("PUT", "", Map.of("timeoutMs", timeout.toMillis()));
+        this.settings = Map.of("timeoutMs", timeout.toMillis());
+        this.identity = send("PUT", "", settings);
     }
 
     private TransactionIdentity send(String method, String call, Map<String, Object> body) {
@@ -57,14 +59,20 @@ public final class TransactionOwner {
     /**
      * Makes sure that the transaction has ended.
      *
+     * @param retakes whether to take the id again if it has expired. That needs a transaction that is certainly not committed
      * @return whether it was committed: the response to {@link #commit} may have been lost
      */
-    public boolean abort() {
+    public boolean abort(boolean retakes) {
         try {
             identity = send("POST", "/abort", Map.of("cursor", identity.cursor()));
             hasSentCommit = false;
             return false;
         } catch (ProblemException e) {
+            if (retakes && e.is(Fault.INVALID_PRODUCER_ID_MAPPING)) {
+                identity = send("PUT", "", settings);
+                hasSentCommit = false;
+                return false;
+            }
             if (!e.is(Fault.INVALID_TXN_STATE)) {
                 throw e;
             }

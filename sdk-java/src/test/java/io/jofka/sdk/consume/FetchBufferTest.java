@@ -42,7 +42,7 @@ class FetchBufferTest {
     @Test
     void readingBeginsWithinABatchAndGoesOnBehindIt() {
         buffer.add(A, 3);
-        InFlightFetch order = orders().getFirst();
+        InFlightFetch order = orders().get(0);
         assertThat(order.offset(), is(3L));
         buffer.fill(order, chunk(0, 6), 6);
         assertThat(offsets(2), contains(3L, 4L));
@@ -55,11 +55,11 @@ class FetchBufferTest {
     @Test
     void whatIsNotReturnedIsNoLag() {
         buffer.add(A, 0);
-        buffer.fill(orders().getFirst(), chunk(0, 6), 9);
+        buffer.fill(orders().get(0), chunk(0, 6), 9);
         assertThat(offsets(10), hasSize(6));
         assertThat(buffer.lag(A), is(3L));
         // three aborted records
-        buffer.fill(orders().getFirst(), new FetchedBatches(ByteBuffer.allocate(0), 9), 9);
+        buffer.fill(orders().get(0), new FetchedBatches(ByteBuffer.allocate(0), 9), 9);
         assertThat(buffer.lag(A), is(0L));
         assertThat(buffer.position(A), is(9L));
     }
@@ -67,30 +67,30 @@ class FetchBufferTest {
     @Test
     void aPartitionIsFetchedOnceAndAgainWhenLittleIsLeft() {
         buffer.add(A, 0);
-        InFlightFetch order = orders().getFirst();
+        InFlightFetch order = orders().get(0);
         assertThat("it is on its way", orders(), empty());
         buffer.fill(order, chunk(0, 20), 100);
         assertThat("there is enough", orders(), empty());
         offsets(20);
         buffer.take(1);
-        assertThat(orders().getFirst().offset(), is(20L));
+        assertThat(orders().get(0).offset(), is(20L));
     }
 
     @Test
     void aFetchFromBeforeASeekIsWorthless() {
         buffer.add(A, 0);
-        InFlightFetch late = orders().getFirst();
+        InFlightFetch late = orders().get(0);
         buffer.seek(A, 10);
         assertThat(buffer.fill(late, chunk(0, 5), 20), is(false));
         assertThat(offsets(10), empty());
-        buffer.fill(orders().getFirst(), chunk(8, 12), 20);
+        buffer.fill(orders().get(0), chunk(8, 12), 20);
         assertThat(offsets(10), contains(10L, 11L));
     }
 
     @Test
     void aPartitionThatCameBackDoesNotTakeWhatWasFetchedBeforeItWent() {
         buffer.add(A, 0);
-        InFlightFetch late = orders().getFirst();
+        InFlightFetch late = orders().get(0);
         buffer.remove(A);
         buffer.add(A, 7);
         buffer.fill(late, chunk(0, 5), 20);
@@ -107,7 +107,7 @@ class FetchBufferTest {
         }
         List<FetchedRecord> first = buffer.take(2);
         List<FetchedRecord> second = buffer.take(2);
-        assertThat(first.getFirst().partition().equals(second.getFirst().partition()), is(false));
+        assertThat(first.get(0).partition().equals(second.get(0).partition()), is(false));
         buffer.pause(A, true);
         assertThat(
                 buffer.take(10).stream()
@@ -122,7 +122,7 @@ class FetchBufferTest {
     @Test
     void aFullPausedPartitionDoesNotKeepOthersFromBeingFetched() {
         buffer.add(A, 0);
-        buffer.fill(orders().getFirst(), chunk(0, 1000), 1000);
+        buffer.fill(orders().get(0), chunk(0, 1000), 1000);
         buffer.add(B, 0);
         assertThat("the buffer is full", orders(), empty());
         buffer.pause(A, true);
@@ -136,12 +136,12 @@ class FetchBufferTest {
         builder.append(1, null, ByteBuffer.allocate(20), List.of());
         ByteBuffer bytes = builder.build(0, 0);
         bytes.putInt(BatchFields.HEADER_SIZE, 0);
-        buffer.fill(orders().getFirst(), new FetchedBatches(bytes, 1), 5);
+        buffer.fill(orders().get(0), new FetchedBatches(bytes, 1), 5);
         assertThrows(DataException.class, () -> buffer.take(10));
         assertThrows(DataException.class, () -> buffer.take(10));
         assertThat(buffer.position(A), is(0L));
         buffer.seek(A, 1);
-        buffer.fill(orders().getFirst(), chunk(1, 3), 5);
+        buffer.fill(orders().get(0), chunk(1, 3), 5);
         assertThat(offsets(10), contains(1L, 2L));
     }
 }

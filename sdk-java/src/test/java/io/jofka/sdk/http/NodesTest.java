@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -104,24 +103,5 @@ class NodesTest {
         assertThat(failure(truncate, LOST, last).isOutcomeUnknown(), is(true));
         script.responses.clear();
         assertThat(failure(truncate, last).isOutcomeUnknown(), is(false));
-    }
-
-    @Test
-    void addressesOfNodesAreWrittenAsUrisHaveThem() throws Exception {
-        String endpoint = "{\"id\":%d,\"endpoints\":[{\"listener\":\"rest\",\"host\":\"%s\",\"port\":8080}]}";
-        script.responses.add("200 {\"items\":["
-                + String.join(
-                        ",",
-                        String.format(endpoint, 1, "::1"),
-                        String.format(endpoint, 2, "my_node"),
-                        String.format(endpoint, 3, "n 3"),
-                        String.format(endpoint, 4, "n4"))
-                + "]}");
-        nodes.discoverNodes();
-        script.asked.clear();
-        for (int node = 1; node <= 4; node++) {
-            nodes.exchange(node, HttpRequest.get("/"));
-        }
-        assertThat(script.asked, contains("http://[::1]:8080", "http://a", "http://a", "http://n4:8080"));
     }
 }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.sdk.runtime.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -75,7 +76,7 @@ class SecureTransportTest {
         assertThat("keytool", exit, is(0));
         context = context(keys);
         server = context.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(SecureTransportTest::serve);
+        Threads.cheapExecutor("test").execute(SecureTransportTest::serve);
     }
 
     private static SSLContext context(Path file) throws GeneralSecurityException, IOException {
@@ -134,7 +135,7 @@ class SecureTransportTest {
         SocketTransport transport = new SocketTransport(TIME, context, () -> "");
         try (ServerSocket slow =
                 context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> {
+            Threads.cheapExecutor("test").execute(() -> {
                 try (SSLSocket socket = (SSLSocket) slow.accept()) {
                     transport.close();
                     socket.startHandshake();
@@ -158,7 +159,7 @@ class SecureTransportTest {
                 ServerSocket stuck =
                         context.getServerSocketFactory().createServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < 2; i++) {
-                Thread.ofVirtual().start(() -> {
+                Threads.cheapExecutor("test").execute(() -> {
                     try (SSLSocket socket = (SSLSocket) stuck.accept()) {
                         socket.startHandshake();
                         done.await();

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.jofka.sdk.runtime.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,8 @@ class SocketTransportTest {
     @BeforeEach
     void listen() throws IOException {
         server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        acceptor = Thread.ofVirtual().start(this::accept);
+        acceptor = Threads.cheap("acceptor", this::accept);
+        acceptor.start();
     }
 
     @AfterEach
@@ -65,7 +67,7 @@ class SocketTransportTest {
             while (true) {
                 Socket socket = server.accept();
                 connections.incrementAndGet();
-                Thread.ofVirtual().start(() -> serve(socket));
+                Threads.cheapExecutor("test").execute(() -> serve(socket));
             }
         } catch (IOException closed) {
             // the test is over
@@ -122,6 +124,31 @@ class SocketTransportTest {
 
     private static String text(HttpResponse response) {
         return new String(response.body(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aRejectedLoginCanBeRetriedOnlyAfterOneHasWorked() throws Exception {
+        String rejection = "HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n";
+
+        assertThat(get(rejection).problem().retriable(), is(false));
+        get(SMALL);
+        assertThat(get(rejection).problem().retriable(), is(true));
+    }
+
+    @Test
+    void aRequestIsNotSentIfItsCredentialsAreNotAvailableAndAProbeNeedsNone() throws Exception {
+        HttpRequest request = HttpRequest.get("/").timeout(Duration.ofSeconds(20));
+        try (SocketTransport away = new SocketTransport(Duration.ofSeconds(20), null, () -> {
+            throw new IllegalStateException("the provider is away");
+        })) {
+            assertThat(
+                    assertThrows(NotSent.class, () -> away.exchange(address(), request))
+                            .getMessage(),
+                    containsString("provider is away"));
+            responses.add(SMALL);
+            away.exchange(address(), request.header("Authorization", ""));
+        }
+        assertThat(requests.take().contains("Authorization"), is(false));
     }
 
     @Test
@@ -227,7 +254,7 @@ class SocketTransportTest {
                 deadlines)) {
             FutureTask<HttpResponse> slow = new FutureTask<>(
                     () -> late.exchange(address(), HttpRequest.get("/slow").timeout(Duration.ofMillis(1))));
-            Thread.startVirtualThread(slow);
+            Threads.cheapExecutor("test").execute(slow);
             requests.take();
             while (!deadlines.getQueue().isEmpty() && !Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(1_000_000);
@@ -279,7 +306,7 @@ class SocketTransportTest {
         try (SocketTransport tidy =
                 transport(InetAddress::getAllByName, Duration.ofSeconds(30), Duration.ofMillis(50))) {
             for (int i = 0; i < 3; i++) {
-                Thread.ofVirtual().start(() -> {
+                Threads.cheapExecutor("test").execute(() -> {
                     try {
                         tidy.exchange(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20)));
                     } catch (IOException | InterruptedException e) {

@@ -143,17 +143,13 @@ class PartitionQueueSim {
             if (batch == null) {
                 return;
             }
-            switch (queue.handle(sender.send("t", 0, batch), now)) {
-                case RetryDecision.Done done ->
-                    IntStream.range(0, batch.records())
-                            .forEach(record -> batch.completeRecord(record, 0, done.baseOffset(), done.appendTimeMs()));
-                case RetryDecision.GivenUp(JofkaException why) -> {
-                    giveUp(batch, why);
-                    queue.expired(now).forEach(expired -> giveUp(expired, why));
-                }
-                case RetryDecision.Retry again -> {
-                    // the queue has it
-                }
+            RetryDecision decision = queue.handle(sender.send("t", 0, batch), now);
+            if (decision instanceof RetryDecision.Done done) {
+                IntStream.range(0, batch.records())
+                        .forEach(record -> batch.completeRecord(record, 0, done.baseOffset(), done.appendTimeMs()));
+            } else if (decision instanceof RetryDecision.GivenUp failed) {
+                giveUp(batch, failed.why());
+                queue.expired(now).forEach(expired -> giveUp(expired, failed.why()));
             }
         }
 

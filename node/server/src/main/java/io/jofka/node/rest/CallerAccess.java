@@ -64,9 +64,16 @@ public final class CallerAccess {
     /** After a wait: throws a problem if the login or the right to the operation has ended meanwhile. */
     public void requireValid() {
         if (!isValid()) {
-            throw new ProblemException(
-                    Fault.FORBIDDEN, "The login or the right of the caller ended during the request.");
+            throw ended();
         }
+    }
+
+    /** The problem of a request that is no longer permitted. A client can renew a login, but not a right. */
+    public ProblemException ended() {
+        return authenticator.isValid(caller.login())
+                ? new ProblemException(Fault.FORBIDDEN, "A right of the caller ended during the request.")
+                : new ProblemException(
+                        Fault.UNAUTHENTICATED, "The login ended during the request. Repeat it with valid credentials.");
     }
 
     /** An {@code Authorization} header with which this node can call itself as the caller; empty without a login. */

@@ -11,7 +11,7 @@ import io.helidon.webserver.http.RoutingResponse;
 import java.util.Optional;
 
 /**
- * First filter of the listener. Assigns the request id, returns it with the trace header on every response, routes HEAD
+ * Assigns the request id, returns it with the trace header on every response, routes HEAD
  * as GET, rejects addresses that are not valid UTF-8, and removes a trailing slash so that every operation is found
  * with or without it. A semicolon is part of a name, not the start of a parameter as in JAX-RS. Thread-safe.
  */

@@ -7,6 +7,7 @@ import io.jofka.node.rest.BrowserGuard;
 import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.MetadataIndexFilter;
+import io.jofka.node.rest.NodeIdentityFilter;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestFilter;
 import io.jofka.node.rest.RequestIds;
@@ -64,7 +65,8 @@ public final class RestRoutes {
         CompatibleApi.PROXY_V2.roots().forEach(root -> routing.register(root, data));
         CompatibleApi.PROXY_V3.roots().forEach(root -> routing.register(root, data));
         features.services().forEach(routing::register);
-        routing.addFilter(new RequestFilter(requestIds, problems))
+        routing.addFilter(new NodeIdentityFilter(platform.images(), platform.nodeId()))
+                .addFilter(new RequestFilter(requestIds, problems))
                 .addFilter(new BrowserGuard(config.allowedHosts(), config.allowedOrigins(), problems));
         if (!config.trustedProxies().isEmpty()) {
             routing.addFilter(new TrustedProxies(config.trustedProxies(), problems));

@@ -23,7 +23,6 @@ import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.DataAddress;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -103,8 +102,7 @@ public final class WorkerRoutes {
                 Response receiver = new Response(request, queue, records);
                 results.addAll(deliveries.receive(queue, wanted.build(), receiver));
                 if (!receiver.isPermitted) {
-                    throw new ProblemException(
-                            Fault.FORBIDDEN, "The login or a right of the caller ended during the request.");
+                    throw CallerAccess.current().ended();
                 }
                 response.status(writeResults(request, records.end(context).raw(','), results));
                 records.send(context, response);

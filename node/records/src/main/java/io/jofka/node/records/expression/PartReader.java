@@ -72,7 +72,9 @@ final class PartReader {
 
     private static JsonScanner scanner(ByteBuffer data) {
         int from = data.arrayOffset() + data.position();
-        return new JsonScanner(data.array(), from, from + data.remaining(), MAX_DEPTH);
+        JsonScanner json = new JsonScanner(data.array(), from, from + data.remaining(), MAX_DEPTH);
+        json.allowUnpairedSurrogates();
+        return json;
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // the scanner has the array offset

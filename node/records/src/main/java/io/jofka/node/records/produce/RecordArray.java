@@ -58,7 +58,8 @@ public final class RecordArray {
     public ProblemException malformed(JsonFault fault) {
         return new ProblemException(Problem.of(
                         Fault.MALFORMED_REQUEST,
-                        "The body is not valid JSON: " + fault.getMessage() + " (at byte " + fault.position() + ").")
+                        "The body is not valid JSON" + (index < 0 ? "" : " in /records/" + index) + ": "
+                                + fault.getMessage() + " (at byte " + fault.position() + ").")
                 .at(index < 0 ? "" : "/records/" + index));
     }
 }

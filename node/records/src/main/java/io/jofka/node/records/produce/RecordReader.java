@@ -229,7 +229,7 @@ public final class RecordReader {
             json.string();
             return json.text();
         }
-        json.value();
+        json.verbatimValue();
         return first == 'n' ? null : ByteBuffer.wrap(body, json.tokenStart(), json.tokenLength());
     }
 

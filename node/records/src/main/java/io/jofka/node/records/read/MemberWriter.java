@@ -194,7 +194,7 @@ final class MemberWriter {
     private boolean isShownAsJson(Style style, byte[] bytes, int from, int to) {
         return switch (style) {
             case AUTO, SCHEMA -> JsonText.isObjectOrArray(bytes, from, to, maxDepth);
-            case JSON -> JsonText.isJson(bytes, from, to, maxDepth);
+            case JSON -> JsonText.isVerbatimJson(bytes, from, to, maxDepth);
             case TEXT, BASE64 -> false;
         };
     }

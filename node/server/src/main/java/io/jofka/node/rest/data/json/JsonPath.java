@@ -56,6 +56,7 @@ public final class JsonPath {
         }
         int from = data.arrayOffset() + data.position();
         JsonScanner json = new JsonScanner(data.array(), from, from + data.remaining(), maxDepth);
+        json.allowUnpairedSurrogates();
         try {
             for (Step step : steps) {
                 if (!enter(json, step)) {
@@ -86,6 +87,7 @@ public final class JsonPath {
         byte[] bytes = data.array();
         int to = data.arrayOffset() + data.limit();
         JsonScanner json = new JsonScanner(bytes, to - data.remaining(), to, maxDepth);
+        json.allowUnpairedSurrogates();
         try {
             for (Step step : steps) {
                 if (marksUnions && json.peek() == '{' && bytes[json.position() + 1] == ' ') {

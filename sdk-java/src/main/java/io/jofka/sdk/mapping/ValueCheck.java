@@ -1,4 +1,4 @@
-package io.jofka.sdk;
+package io.jofka.sdk.mapping;
 
 import io.jofka.sdk.json.Json;
 import java.lang.System.Logger.Level;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Rejects JSON whose values the fields of a class cannot hold. Mappers would truncate or round some of them, and take null or
  * an absent member for 0. Thread-safe once filled.
  */
-final class ValueCheck {
+public final class ValueCheck {
     private static final System.Logger LOG = System.getLogger("io.jofka.sdk");
     private static final Map<String, Integer> INTEGER_BITS =
             Map.of("byte", Byte.SIZE, "short", Short.SIZE, "int", Integer.SIZE, "long", Long.SIZE);
@@ -42,6 +42,8 @@ final class ValueCheck {
     private final Map<String, String> aliases = new HashMap<>();
     private final Map<String, Integer> mapDepths = new HashMap<>();
     private final Map<String, String> recursions = new HashMap<>();
+
+    ValueCheck() {}
 
     /** Subclasses that disagree about a field leave it unchecked. */
     void addField(String prefix, String type, Class<?> declared) {
@@ -63,7 +65,7 @@ final class ValueCheck {
     }
 
     /** Whether an object of the JSON lacks a field of its class. */
-    boolean lacksMember(String json) {
+    public boolean lacksMember(String json) {
         boolean[] lacks = new boolean[1];
         forEachObject(
                 Json.value(json),
@@ -97,7 +99,7 @@ final class ValueCheck {
      * @param mapped the JSON of the object that the mapper has read. It shows whether the class has a default for an absent member
      * @throws IllegalArgumentException with the field and its value
      */
-    void check(String json, boolean hasTextTimes, Supplier<String> mapped) {
+    public void check(String json, boolean hasTextTimes, Supplier<String> mapped) {
         Object read = Json.value(json);
         Set<String> absent = new TreeSet<>();
         forEachObject(read, "", 0, (prefix, members) -> {

@@ -1,11 +1,10 @@
-package io.jofka.sdk;
+package io.jofka.sdk.mapping;
 
-import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The naming strategies of Jackson and JSON-B. */
+/** The naming strategies of JSON-B. */
 enum FieldNaming {
     LOWER_CAMEL_CASE,
     UPPER_CAMEL_CASE,
@@ -19,19 +18,6 @@ enum FieldNaming {
         return Arrays.stream(values())
                 .filter(naming -> json.contains(naming.apply("twoWords")))
                 .findFirst();
-    }
-
-    /** The strategy that {@code @JsonNaming} gives a class. Empty if it is none of these. */
-    Optional<FieldNaming> within(Class<?> type) {
-        for (Annotation annotation : type.getAnnotations()) {
-            if (annotation.annotationType().getSimpleName().equals("JsonNaming")) {
-                String text = annotation.toString().toUpperCase(Locale.ROOT);
-                return Arrays.stream(values())
-                        .filter(naming -> text.contains(naming.name().replace("_", "")))
-                        .findFirst();
-            }
-        }
-        return Optional.of(this);
     }
 
     String apply(String name) {
