@@ -51,6 +51,7 @@
   </modules>
 
   <properties>
+    <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- true: work on Java alone; the last build of the console is packaged if there is one -->
@@ -239,7 +240,7 @@
           <version>3.5.3</version>
           <configuration>
             <!-- for IDEs and mvn test; ./jofka test has a runner of its own -->
-            <argLine>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>-Xmx1g ${test.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <includes><include>**/*Test.java</include><include>**/*Sim.java</include><include>**/*Fuzz.java</include></includes>

@@ -21,6 +21,7 @@ info:
       next page.
     * **Read your writes.** Changes return `Jofka-Metadata-Index`. Send it to any node as `Jofka-Min-Metadata-Index`,
       and the node waits until it has applied the change, or responds with 503 `METADATA_BEHIND`.
+    * **Identity.** `Jofka-Node` names the cluster and the node that responds, as `CLUSTER_ID/NODE_ID`.
     * **Tracing.** `X-Request-Id` and W3C `traceparent` are accepted and echoed.
     * **Streaming.** Operations that can stream do so when the `Accept` header asks for `text/event-stream` or
       `application/x-ndjson`. With `application/json` they return pages. Since client generators merge the media types of

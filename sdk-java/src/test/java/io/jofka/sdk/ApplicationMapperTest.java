@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -147,6 +148,25 @@ public class ApplicationMapperTest {
                         .addMixIn(Line.class, WithoutGift.class)
                         .build())) {
             assertThat(fields(mapper, Line.class, true), containsInAnyOrder("@:Line", "line_id:long"));
+        }
+    }
+
+    public record Tolerant(String reference, @JsonIgnore boolean seen) {}
+
+    @JsonIgnoreProperties("seen")
+    public record Listed(String reference, boolean seen) {}
+
+    public record Holder(@JsonIgnoreProperties("gift") Line line) {}
+
+    @ParameterizedTest
+    @MethodSource("jacksons")
+    void ignoredPropertiesAreNoFields(Object mapper) {
+        for (boolean isWriting : List.of(true, false)) {
+            assertThat(fields(mapper, Tolerant.class, isWriting), containsInAnyOrder("@:Tolerant", "reference:text?"));
+            assertThat(fields(mapper, Listed.class, isWriting), containsInAnyOrder("@:Listed", "reference:text?"));
+            assertThat(
+                    fields(mapper, Holder.class, isWriting),
+                    containsInAnyOrder("@:Holder", "line:object?", "line.id:long"));
         }
     }
 

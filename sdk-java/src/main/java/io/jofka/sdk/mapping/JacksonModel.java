@@ -83,7 +83,9 @@ public final class JacksonModel {
         // the JSON of these has members that are not among the properties
         boolean isOpen = Modifier.isAbstract(raw.getModifiers())
                 || Stream.of("JsonUnwrapped", "JsonAny").anyMatch(name -> ApplicationClasses.hasAnnotation(raw, name));
-        members.removeIf(member -> is(member, "AnyGetterWriter|UnwrappingBeanPropertyWriter"));
+        members.removeIf(member -> isWriting
+                ? is(member, "AnyGetterWriter|UnwrappingBeanPropertyWriter")
+                : test(member, "isIgnorable") || test(member, "isInjectionOnly"));
         return new Mapped.Bean(
                 type, isOpen, () -> members.stream().map(this::property).toList(), () -> subtypes(type, raw));
     }
@@ -100,6 +102,10 @@ public final class JacksonModel {
         Class<?> declared = (Class<?>) call(type, "getRawClass");
         boolean readsNull =
                 !isWriting && !optional(property, "getNullValueProvider").equals(codec);
+        Mapped value = describe(type, codec);
+        // however a time is written, a node must know that it is one to keep its offset and its unit
+        boolean isCustomTime =
+                value.equals(Mapped.ANY) && Mapped.Scalar.of(declared).name().equals("time");
         Object format = call(property, "findPropertyFormat", config, declared);
         return new Mapped.Property(
                 (String) call(property, "getName"),
@@ -108,8 +114,8 @@ public final class JacksonModel {
                                 .map(alias -> (String) call(alias, "getSimpleName"))
                                 .toList(),
                 readsNull && declared.isPrimitive() ? Object.class : declared,
-                describe(type, codec),
-                test(format, "hasShape") || test(format, "hasPattern"));
+                isCustomTime ? Mapped.Scalar.of(declared) : value,
+                isCustomTime || test(format, "hasShape") || test(format, "hasPattern"));
     }
 
     private Mapped symbols(Class<?> type) {

@@ -1,48 +1,41 @@
 package io.jofka.tests.contract;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Ports;
+import io.jofka.tests.harness.TokenIssuer;
 import io.jofka.tests.launcher.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.Signature;
 import java.security.cert.CertificateFactory;
-import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A node started with {@code up --secure} that also accepts tokens, for the examples of {@code openapi/generators}. */
 final class SecureNode implements AutoCloseable {
-    private static final String ISSUER = "https://login.invalid";
+
     private static final String STORE_PASSWORD = "not-a-secret";
 
     private final Path scratch;
     private final Path cluster;
     private final Checkout checkout;
-    private final KeyPair issuer = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    private final TokenIssuer issuer = new TokenIssuer();
     private final int port = Ports.pairsTenApart(1);
 
     /** Prepares the node; {@link #start} starts it. */
-    SecureNode(Path scratch) throws GeneralSecurityException {
+    SecureNode(Path scratch) {
         this.scratch = scratch;
         cluster = scratch.resolve("cluster");
         checkout = new Checkout(scratch.resolve("checkout"));
@@ -50,12 +43,7 @@ final class SecureNode implements AutoCloseable {
 
     void start() throws IOException, GeneralSecurityException {
         assumeTrue(Commands.find("curl").isPresent(), "the launcher needs curl to see whether a node is ready");
-        RSAPublicKey key = (RSAPublicKey) issuer.getPublic();
-        Path keys = Files.writeString(scratch.resolve("keys.json"), """
-                {"keys":[{"kty":"RSA","kid":"1","n":"%s","e":"%s"}]}
-                """.formatted(
-                        unsigned(key.getModulus()), unsigned(key.getPublicExponent())));
-        launch(
+        List<String> arguments = new ArrayList<>(List.of(
                 "up",
                 "--secure",
                 "--nodes",
@@ -66,10 +54,9 @@ final class SecureNode implements AutoCloseable {
                 Integer.toString(Ports.pairsTenApart(1)),
                 "--peer-port",
                 Integer.toString(Ports.pairsTenApart(1)),
-                "jofka.oauth.issuer=" + ISSUER,
-                "jofka.oauth.audience=jofka",
-                "jofka.oauth.jwks=" + keys,
-                "jofka.security.super-users=User:admin;User:ann");
+                "jofka.security.super-users=User:admin;User:ann"));
+        issuer.settings(scratch).forEach((name, value) -> arguments.add(name + "=" + value));
+        launch(arguments.toArray(String[]::new));
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         try (InputStream in = Files.newInputStream(authority());
@@ -91,7 +78,7 @@ final class SecureNode implements AutoCloseable {
                 Files.readString(cluster.resolve("security/admin.password")).strip();
         Map<String, Map<String, String>> logins = Map.of(
                 "admin", Map.of("JOFKA_USER", "admin", "JOFKA_PASSWORD", password),
-                "ann", Map.of("JOFKA_TOKEN", token("ann")));
+                "ann", Map.of("JOFKA_TOKEN", issuer.token("ann", Instant.now().plus(Duration.ofHours(1)))));
         for (var login : logins.entrySet()) {
             List<String> command = new ArrayList<>(program);
             command.addAll(List.of("https://localhost:" + port, name + "-" + login.getKey()));
@@ -119,26 +106,6 @@ final class SecureNode implements AutoCloseable {
 
     private Path trustStore() {
         return scratch.resolve("trust.p12");
-    }
-
-    private String token(String user) throws GeneralSecurityException {
-        long expiry = Instant.now().plus(Duration.ofHours(1)).getEpochSecond();
-        String claims = "{\"iss\":\"%s\",\"aud\":\"jofka\",\"sub\":\"%s\",\"exp\":%d}".formatted(ISSUER, user, expiry);
-        String signed =
-                base64("{\"alg\":\"RS256\",\"kid\":\"1\"}".getBytes(UTF_8)) + "." + base64(claims.getBytes(UTF_8));
-        Signature signature = Signature.getInstance("SHA256withRSA");
-        signature.initSign(issuer.getPrivate());
-        signature.update(signed.getBytes(UTF_8));
-        return signed + "." + base64(signature.sign());
-    }
-
-    private static String unsigned(BigInteger number) {
-        byte[] bytes = number.toByteArray();
-        return base64(Arrays.copyOfRange(bytes, bytes[0] == 0 ? 1 : 0, bytes.length));
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     private void launch(String... arguments) {

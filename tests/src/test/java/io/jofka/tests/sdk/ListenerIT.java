@@ -25,6 +25,7 @@ import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.TaggedMeter;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.TestNode;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -93,6 +94,53 @@ class ListenerIT {
 
     private static List<Integer> range(int from, int to) {
         return IntStream.range(from, to).boxed().toList();
+    }
+
+    @Test
+    void aPatternLeavesOutTheDeadLetterTopic() {
+        sdk.numbers("pay.eu", 1, 0);
+        sdk.numbers("pay.dead", 1, 0);
+        sdk.send("pay.eu", 0, "no number");
+        try (Listener _ = listener("pay")
+                .topicsMatching("pay\\..*")
+                .deadLetterTopic("pay.dead")
+                .start(_ -> {})) {
+            // the group has passed the record and its copy
+            sdk.awaitCommitted("pay", 2);
+        }
+        assertThat(
+                client.admin()
+                        .topics()
+                        .offsets("pay.dead", "latest")
+                        .offsets()
+                        .getFirst()
+                        .offset(),
+                is(1L));
+    }
+
+    @Test
+    void aListenerNamesAMissingTopicAWrongAddressAndItsEnd() {
+        Listener listener = listener("misspelled").start(_ -> {});
+        try (listener;
+                JofkaClient elsewhere = JofkaClient.connect("http://127.0.0.1:" + Ports.pairsTenApart(1));
+                Listener lost = elsewhere
+                        .listener("lost", Serde.text(), NUMBERS)
+                        .topics("lost")
+                        .start(_ -> {})) {
+            Await.until(
+                    SdkFixture.DEADLINE,
+                    "both have a problem",
+                    () -> listener.problem().isPresent() && lost.problem().isPresent());
+            assertThat(listener.problem().orElseThrow(), containsString("'misspelled', which does not exist"));
+            assertThat(lost.problem().orElseThrow(), containsString("No node is reachable"));
+
+            sdk.numbers("misspelled", 1, 0);
+            Await.until(
+                    SdkFixture.DEADLINE,
+                    "the topic is found",
+                    () -> listener.problem().isEmpty());
+        }
+        assertThat(listener.problem().orElseThrow(), is("It is closed."));
     }
 
     @Test

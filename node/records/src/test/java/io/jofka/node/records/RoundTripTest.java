@@ -1,6 +1,7 @@
 package io.jofka.node.records;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
 
@@ -16,6 +17,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -75,6 +77,29 @@ class RoundTripTest {
                     server.get("/topics/" + topic + "/partitions/0/records?maxRecords=1000&format=" + format)
                             .body());
         }
+    }
+
+    /** JSON.stringify writes this for an emoji that a slice has cut in half. */
+    @Test
+    void jsonWithAnUnpairedSurrogateStaysJsonWhileTextWithOneNamesItsRecord() {
+        String value = "{\"n\":7,\"text\":\"cut \\ud83d\"}";
+        server.topic("cut", 1);
+
+        assertThat(
+                server.post("/topics/cut/records", "{\"records\":[{\"value\":" + value + "}]}")
+                        .statusCode(),
+                is(200));
+        for (String query :
+                List.of("", "&format=json", "&longs=string", "&where=value.n%3D%3D7", "&where=value.text!%3D'a'")) {
+            assertThat(
+                    query,
+                    server.get("/topics/cut/records?from=earliest" + query).body(),
+                    containsString("\"value\":" + value));
+        }
+        assertThat(
+                server.post("/topics/cut/records", "{\"records\":[{\"value\":1},{\"value\":\"\\ud83d\"}]}")
+                        .body(),
+                containsString("in /records/1: unpaired surrogate"));
     }
 
     private static Sent draw(RandomJson random) {
