@@ -46,6 +46,7 @@
     <module>node</module>
     <module>sdk-java/test</module>
     <module>sdk-java/messaging</module>
+    <module>sdk-java/spring</module>
     <module>tests</module>
     <module>tests/runner</module>
   </modules>
