@@ -13,7 +13,11 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-test</artifactId><version>${project.version}</version></dependency>
-    <!-- only so that it is built before the projects that the tests create -->
+    <!-- only so that they are built before the projects that the tests create -->
+    <dependency>
+      <groupId>io.jofka</groupId><artifactId>jofka-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>io.jofka</groupId><artifactId>jofka-sdk-slim</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -87,8 +87,8 @@ install_sdk() {
   find_maven
   mkdir -p "$home/.jofka"
   say "Installing the Java SDK and the library for tests into the local Maven repository ..."
-  run_maven "$home/.jofka/install.log" install -pl sdk-java/slim,sdk-java/streams,sdk-java/messaging,sdk-java/test -am "$@"
-  say "Installed io.jofka:jofka-sdk:$(print_version | sed 's/.* //'), jofka-sdk-slim, jofka-streams, jofka-messaging and jofka-test"
+  run_maven "$home/.jofka/install.log" install -pl sdk-java/slim,sdk-java/streams,sdk-java/messaging,sdk-java/spring,sdk-java/test -am "$@"
+  say "Installed io.jofka:jofka-sdk:$(print_version | sed 's/.* //'), jofka-sdk-slim, jofka-streams, jofka-messaging, jofka-spring-boot-starter and jofka-test"
 }
 
 # With JOFKA_AS_BUILT set, stale classes are not built again: the failure lab restarts nodes as they are.

@@ -12,7 +12,7 @@
     <jofka.version>0.1.0-SNAPSHOT</jofka.version>
   </properties>
   <dependencies>
-    <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId><version>${jofka.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-spring-boot-starter</artifactId><version>${jofka.version}</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-test</artifactId><version>${jofka.version}</version><scope>test</scope></dependency>

@@ -22,7 +22,7 @@ public record MavenProject(Path folder, Map<String, String> environment) {
         return in(scratch, "-o");
     }
 
-    /** The same with jofka-test and jofka-sdk-slim, for a project whose other libraries Maven may download. */
+    /** The same with jofka-test, jofka-sdk-slim and the starter, for a project whose other libraries Maven may download. */
     public static MavenProject forTests(Path scratch) throws IOException {
         MavenProject project = in(scratch, "-ntp");
         install(
@@ -35,6 +35,11 @@ public record MavenProject(Path folder, Map<String, String> environment) {
                 "jofka-sdk-slim",
                 "sdk-java/slim/pom.xml",
                 "sdk-java/slim/target/jofka-sdk-slim-" + VERSION + ".jar");
+        install(
+                scratch.resolve("repository/io/jofka"),
+                "jofka-spring-boot-starter",
+                "sdk-java/spring/pom.xml",
+                "sdk-java/spring/target/jofka-spring-boot-starter-" + VERSION + ".jar");
         return project;
     }
 

@@ -34,9 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("extended")
 class PagesIT {
-    /** By {@code ReadmeIT}, {@code SdkPagesIT}, {@code StreamsPageIT} and {@code TestingPageIT}. */
+    /** By {@code ReadmeIT}, {@code FrameworkExamplesIT}, {@code SdkPagesIT}, {@code StreamsPageIT} and {@code TestingPageIT}. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(
             "first-steps.md",
+            "frameworks.md",
             "rest-produce.md",
             "rest-consume.md",
             "rest-transactions.md",

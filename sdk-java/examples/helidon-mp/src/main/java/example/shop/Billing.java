@@ -7,17 +7,18 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
-import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
-import org.eclipse.microprofile.health.Liveness;
+import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
+import org.eclipse.microprofile.health.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the listener for as long as the application, and reports its health. */
 @ApplicationScoped
-@Liveness
+@Readiness
 class Billing implements HealthCheck {
     private volatile @Nullable Listener listener;
 
@@ -32,7 +33,6 @@ class Billing implements HealthCheck {
                 .topics(topic)
                 .concurrency(4)
                 .maxAttempts(10)
-                .backoff(Duration.ofSeconds(1), Duration.ofMinutes(1))
                 .deadLetterTopic(deadLetterTopic)
                 .start(record -> payments.charge(Objects.requireNonNull(record.value())));
     }
@@ -48,8 +48,9 @@ class Billing implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         Listener started = listener;
-        return HealthCheckResponse.named("listener")
-                .status(started != null && started.isRunning())
-                .build();
+        Optional<String> problem = started == null ? Optional.of("It has not started.") : started.problem();
+        HealthCheckResponseBuilder response = HealthCheckResponse.named("listener");
+        problem.ifPresent(reason -> response.withData("reason", reason));
+        return response.status(problem.isEmpty()).build();
     }
 }

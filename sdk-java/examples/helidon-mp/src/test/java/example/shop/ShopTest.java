@@ -64,7 +64,7 @@ class ShopTest {
 
     @Test
     void theListenerIsPartOfTheHealthCheck(WebTarget shop) {
-        String health = shop.path("health/live").request().get(String.class);
+        String health = shop.path("health/ready").request().get(String.class);
 
         assertThat(health, containsString("{\"name\":\"listener\",\"status\":\"UP\""));
     }

@@ -6,8 +6,4 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /** The settings {@code shop.*} of application.properties. */
 @ConfigurationProperties("shop")
-record ShopProperties(
-        String jofkaServer,
-        String topic,
-        String deadLetterTopic,
-        @Nullable URI paymentUrl) {}
+record ShopProperties(String topic, @Nullable URI paymentUrl) {}

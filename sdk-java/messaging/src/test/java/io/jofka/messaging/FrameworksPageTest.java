@@ -44,7 +44,8 @@ class FrameworksPageTest {
 
     private static String block(String language) throws IOException {
         String page = Files.readString(Path.of("../../docs/use/frameworks.md"));
-        int start = page.indexOf('\n', page.indexOf("```" + language)) + 1;
+        int section = page.indexOf("## MicroProfile Reactive Messaging");
+        int start = page.indexOf('\n', page.indexOf("```" + language, section)) + 1;
         return page.substring(start, page.indexOf("```", start));
     }
 

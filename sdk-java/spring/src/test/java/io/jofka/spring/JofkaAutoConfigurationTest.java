@@ -216,22 +216,17 @@ class JofkaAutoConfigurationTest {
     static class Unconnected {
         @JofkaListener(group = "g", topics = "t")
         void listen(String value) {}
-
-        @JofkaWorker(queue = "q")
-        void work(String value) {}
     }
 
     @Test
     void healthIsUnknownBeforeTheStartAndDownForAWrongAddress() {
-        Map<String, String> properties = Map.of("jofka.auto-startup", "false", "jofka.timeout", "200ms");
+        Map<String, String> properties = Map.of("jofka.auto-startup", "false");
         try (var context = Application.start(server, properties, Unconnected.class)) {
             assertThat(Application.awaitHealth(context, any -> true).getStatus(), is(Status.UNKNOWN));
 
             context.getBean(JofkaHandlers.class).start();
-            Health health = Application.awaitHealth(
-                    context,
-                    now -> now.getDetails().containsKey("Unconnected.listen")
-                            && now.getDetails().containsKey("Unconnected.work"));
+            Health health =
+                    Application.awaitHealth(context, now -> now.getDetails().containsKey("Unconnected.listen"));
 
             assertThat(health.getStatus(), is(Status.DOWN));
             assertThat(health.getDetails().toString(), containsString(":" + closedPort.getLocalPort()));

@@ -162,6 +162,20 @@ class JofkaHandlersTest {
         }
     }
 
+    static class Idle {
+        @JofkaWorker(queue = "absent")
+        void work(String value) {}
+    }
+
+    @Test
+    void healthIsDownForAWorkerThatHasStopped() {
+        try (var context = start(Map.of(), Idle.class)) {
+            Health down =
+                    Application.awaitHealth(context, now -> now.getStatus().equals(Status.DOWN));
+            assertThat(Objects.toString(down.getDetails().get("Idle.work")), containsString("absent"));
+        }
+    }
+
     static class Lingering {
         @Bean
         ProducerConfig producerConfig() {

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +16,7 @@ import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.admin.GroupAdmin;
 import io.jofka.tests.MavenProject;
+import io.jofka.tests.PageCommands;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
@@ -27,6 +29,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,8 +41,10 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class FrameworkExamplesIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final String PAGE = "docs/use/frameworks.md";
     private static final int ORDERS = 10;
 
     private final Path scratch = Folders.temporary("framework-example");
@@ -69,6 +78,28 @@ class FrameworkExamplesIT {
         Folders.delete(scratch);
     }
 
+    @Test
+    void theSpringProjectOfThePagePassesItsTest() throws IOException {
+        assumeTrue(Commands.find("mvn").isPresent(), "Maven is not on the PATH: the project is not built");
+        MavenProject project = MavenProject.forTests(scratch);
+        assertThat(PageCommands.run(PAGE, project.folder(), project.environment()), is(3));
+    }
+
+    @Test
+    void theHelidonCodeOfThePageIsThatOfTheExample() throws IOException {
+        String page = Files.readString(Folders.root().resolve(PAGE));
+        String section = page.substring(page.indexOf("## Helidon MP"), page.indexOf("## Two example applications"));
+        List<String> blocks = Pattern.compile("(?s)```java\n(.*?)```")
+                .matcher(section)
+                .results()
+                .map(block -> block.group(1).indent(4))
+                .toList();
+        String example = Files.readString(
+                Folders.root().resolve("sdk-java/examples/helidon-mp/src/main/java/example/shop/Billing.java"));
+        assertThat(blocks, hasSize(2));
+        blocks.forEach(block -> assertThat(example, containsString(block)));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"helidon-mp", "spring-boot"})
     void anApplicationPassesItsTestsAndSkipsNoOrderWhenItIsStopped(String example) throws IOException {
@@ -86,7 +117,8 @@ class FrameworkExamplesIT {
             HttpExchange running = charge(3);
             await("the start", this::isServing);
             terminated.destroy();
-            await("the stop", () -> !isServing());
+            // Spring Boot stops its handlers before its web server, and Helidon after it
+            await("the stop", () -> example.equals("spring-boot") ? hasStoppedHandlers() : !isServing());
             respond(running, 204);
             await("the exit", () -> {
                 refuseCharges();
@@ -185,6 +217,14 @@ class FrameworkExamplesIT {
             charge.sendResponseHeaders(status, -1);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean hasStoppedHandlers() {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpRequest health = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/health"))
+                    .build();
+            return http.sendAsync(health, BodyHandlers.ofString()).join().body().contains("are not started");
         }
     }
 
