@@ -1,7 +1,9 @@
 package io.jofka.tests.launcher;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -96,6 +98,35 @@ class DistributionIT {
             }
         }
         assertThat("nothing is written beside the program", files(), is(before));
+    }
+
+    @Test
+    void itsPagesHaveNoDeadLinkAndKeepThoseThatUsersNeed() throws IOException {
+        assertThat(PageLinks.dead(home), empty());
+        assertThat(
+                Files.readString(home.resolve("docs/operate/install.md")),
+                allOf(
+                        containsString("](../../openapi/openapi.yaml)"),
+                        containsString("](../../openapi/generators)"),
+                        containsString("](../../sdk-java/examples)")));
+    }
+
+    @Test
+    void itHasTheLauncherAndTheDirectoriesThatItsPagesName() throws IOException {
+        Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
+        String launcher = home.resolve("jofka").toString();
+        assertThat(run(environment, launcher, "version"), containsString("Jofka "));
+        assertThat(
+                Files.readString(home.resolve("docs/operate/failures.md")),
+                containsString("/.local/state}/jofka/cluster}/node-3"));
+        Commands.Result withoutLibraries = Commands.run(
+                DEADLINE,
+                List.of(launcher, "install", "-Dmaven.repo.local=" + scratch.resolve("maven")),
+                new byte[0],
+                environment,
+                scratch);
+        assertThat(withoutLibraries.exit(), is(1));
+        assertThat(withoutLibraries.err(), containsString(".tar.gz is missing"));
     }
 
     @ParameterizedTest

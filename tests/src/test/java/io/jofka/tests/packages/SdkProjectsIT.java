@@ -118,7 +118,7 @@ class SdkProjectsIT {
     }
 
     private static String released(String text) {
-        return text.replace("/opt/jofka-maven-0.1.0", repository);
+        return text.replace("/opt/jofka-maven-" + SNAPSHOT, repository);
     }
 
     @Test
@@ -178,7 +178,7 @@ class SdkProjectsIT {
         Files.writeString(
                 project.resolve("build.gradle"),
                 released(Page.block("docs/operate/install.md", "```groovy", "```"))
-                        .replace("jofka-sdk:0.1.0", "jofka-sdk:" + version));
+                        .replace("jofka-sdk:" + SNAPSHOT, "jofka-sdk:" + version));
         Files.writeString(project.resolve("settings.gradle"), "");
         Files.writeString(project.resolve("src/main/java/First.java"), program("gradle"));
         Path old = Files.writeString(scratch.resolve("old.gradle"), GRADLE_4);
