@@ -44,6 +44,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Async;
 
@@ -53,7 +56,7 @@ class JofkaAutoConfigurationTest {
     private final String server;
 
     JofkaAutoConfigurationTest() throws IOException {
-        closedPort.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+        closedPort.bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0));
         server = "http://127.0.0.1:" + closedPort.getLocalPort();
     }
 
@@ -97,6 +100,23 @@ class JofkaAutoConfigurationTest {
         assertThat(config(login).credentials().authorization(), is("Basic YWRhOnRlYQ=="));
         assertThat(config(Map.of("jofka.token", "fixed")).credentials().authorization(), is("Bearer fixed"));
         assertThat(config(login, RenewedToken.class).credentials().authorization(), is("Bearer renewed"));
+    }
+
+    static class Bundles {
+        @Bean
+        SslBundles sslBundles() {
+            return new DefaultSslBundleRegistry("cluster", SslBundle.systemDefault());
+        }
+    }
+
+    @Test
+    void tlsComesFromTheNamedBundle() {
+        assertThat(
+                config(Map.of("jofka.ssl.bundle", "cluster"), Bundles.class)
+                        .tls()
+                        .isPresent(),
+                is(true));
+        assertThat(failureOfStart(Map.of("jofka.ssl.bundle", "clutser"), Bundles.class), containsString("'clutser'"));
     }
 
     @ParameterizedTest
