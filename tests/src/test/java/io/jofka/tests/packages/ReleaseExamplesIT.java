@@ -40,7 +40,9 @@ class ReleaseExamplesIT {
         run("cd jofka-*/; sh ./jofka install -Dmaven.repo.local=" + scratch.resolve("maven-home"));
 
         String examples = "cd jofka-*/sdk-java/examples; mvn -B -ntp ";
-        assertThat(run(examples + "compile dependency:copy-dependencies"), containsString("jofka-sdk"));
+        assertThat(
+                run(examples + "compile dependency:copy-dependencies; ls target/dependency"),
+                containsString("jofka-sdk-"));
         for (String application : List.of("helidon-mp", "spring-boot")) {
             assertThat(
                     run(examples + "-f " + application
