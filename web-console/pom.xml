@@ -47,7 +47,7 @@
                 <property name="console.built" location="${project.build.directory}/console/.built"/>
                 <uptodate property="console.fresh" targetfile="${console.built}">
                   <srcfiles dir="${basedir}" includes="src/**,public/**,index.html,package-lock.json,package.json,*.ts,tsconfig*.json"/>
-                  <srcfiles dir="${basedir}/../openapi" includes="openapi.yaml"/>
+                  <srcfiles dir="${basedir}/../openapi" includes="openapi.yaml,typescript/src/**,typescript/e2e/**,typescript/types.mjs"/>
                 </uptodate>
                 <condition property="install">
                   <and>

@@ -46,7 +46,7 @@ record Changes(List<MavenModule> modules, Set<String> tests) {
         if (file.endsWith(".md")) {
             files.addAll(git.testsWith(file + "\""));
             files.addAll(git.testsWith("class PagesIT"));
-        } else if (file.equals("openapi/openapi.yaml")) {
+        } else if (file.equals("openapi/openapi.yaml") || file.startsWith("openapi/typescript/")) {
             files.add("web-console/package.json");
         }
         return files;

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the linters and unit tests of the web console, which are npm's. */
+/** Runs the linters and unit tests of the web console and the TypeScript client, which are npm's. */
 final class ConsoleTests {
     static final String MODULE = "web-console";
 

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { encodeRecord, type OutgoingRecord } from './outgoing.js';
+
+const circular: Record<string, unknown> = {};
+circular.self = circular;
+
+test.each<[OutgoingRecord, string]>([
+  [{ value: null, key: undefined }, '{"value":null}'],
+  [{ value: { id: 2n ** 63n, gone: undefined, far: 1e300 } }, '{"value":{"id":9223372036854775808,"far":1e+300}}'],
+  [{ key: Buffer.from('..ab').subarray(2), value: new ArrayBuffer(1) }, '{"keyBase64":"YWI=","valueBase64":"AA=="}'],
+  [{ value: '😀\\ud83d', deliverAt: new Date(0) }, '{"deliverAt":"1970-01-01T00:00:00.000Z","value":"😀\\\\ud83d"}'],
+  [
+    { value: 1, headers: { a: 'b', c: new Uint8Array([255]), d: undefined } },
+    '{"value":1,"headers":[{"name":"a","value":"b"},{"name":"c","valueBase64":"/w=="}]}',
+  ],
+])('record %# is encoded exactly', (record, json) => {
+  expect(encodeRecord(record)).toBe(json);
+});
+
+test.each([
+  [undefined, 'tombstone'],
+  [{ id: 2 ** 53 }, 'rounded'],
+  [[Number.NaN], 'NaN'],
+  [[undefined], 'undefined'],
+  [{ file: Buffer.from('a') }, 'bytes'],
+  [new Map([[1, 2]]), 'Map'],
+  [Promise.resolve(1), 'Promise'],
+  [new Date(Number.NaN), 'invalid date'],
+  [{ '\ud83d': 1 }, 'surrogate'],
+  [circular, 'circular'],
+])('value %# is rejected instead of being changed', (value, message) => {
+  expect(() => encodeRecord({ value } as OutgoingRecord)).toThrow(message);
+});
