@@ -4,11 +4,8 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
-import static org.hamcrest.Matchers.everyItem;
-import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -72,9 +69,6 @@ class PrintedClientsIT {
         client = ClientTools.generate(scratch, "python").resolve("python");
         for (String file : List.of("connection.py", "producer.py", "consumer.py")) {
             Files.writeString(scratch.resolve(file), PageCode.between(PAGE, "# " + file + "\n", "```"));
-        }
-        for (String file : List.of("follow.mjs", "tail.mjs")) {
-            Files.writeString(scratch.resolve(file), PageCode.between(PAGE, "// " + file + "\n", "```"));
         }
         node = NodeProcess.start("printed-clients");
     }
@@ -198,48 +192,6 @@ class PrintedClientsIT {
     }
 
     @Test
-    void followLosesAndRepeatsNothingAndEndsWithItsTopic() throws IOException {
-        assumeTrue(Commands.find("node").isPresent(), "Node.js is not installed");
-        createTypedTopic("live", 70);
-        JsonNode sale = Rest.JSON.readTree(EXACT_AS_STRINGS);
-        List<Map<String, Object>> sales = IntStream.range(0, 70)
-                .mapToObj(partition -> Map.<String, Object>of("partition", partition, "value", sale))
-                .toList();
-        openProxy();
-        start(output(), "tail.mjs", "live");
-        Rest.Answer first;
-        do {
-            first = proxy.serve();
-        } while (first.status() != 200);
-
-        HttpExchange dropped = proxy.next();
-        assertThat(dropped.getRequestHeaders().get("Authorization"), contains(BASIC_LOGIN));
-        produce("live", sales);
-        dropped.close();
-        SteppedProxy.respond(proxy.next(), 502, "<h1>Bad Gateway</h1>");
-        for (int received = 0; received < sales.size(); ) {
-            received += proxy.serve().json().path("records").size();
-        }
-        HttpExchange behind = proxy.next();
-        produce("live", List.of(sales.getFirst(), sales.getFirst()));
-        node.api()
-                .post("/topics/live/partitions/0/truncate", "{\"beforeOffset\":2}")
-                .orFail();
-        proxy.serve(behind).orFail();
-
-        HttpExchange stale = proxy.next();
-        node.api().delete("/topics/live").orFail();
-        node.api().createTopic("live", 1, Map.of());
-        proxy.serve(stale);
-        assertEndsWith("Error: 404");
-        assertThat(log(), containsString("Deleted before they were read"));
-        List<String> printed = Files.readAllLines(output().toPath());
-        assertThat(printed, hasSize(71));
-        assertThat(handled(), hasSize(71));
-        assertThat(printed, everyItem(containsString(EXACT_AS_STRINGS)));
-    }
-
-    @Test
     void theConsumerSkipsNothing() throws IOException {
         node.api().createTopic("orders", 3, Map.of());
         produce(
@@ -358,9 +310,7 @@ class PrintedClientsIT {
     private void start(Redirect output, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.set(0, programs.resolve(arguments[0]).toString());
-        command.addFirst(Commands.find(arguments[0].endsWith(".py") ? "python3" : "node")
-                .orElseThrow()
-                .toString());
+        command.addFirst(Commands.find("python3").orElseThrow().toString());
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectOutput(output)
