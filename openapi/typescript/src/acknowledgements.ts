@@ -11,7 +11,7 @@ export interface PendingAck {
 
 const MAX_ACKS = 1000;
 /** How long an outcome waits for a receive that takes it along. */
-const LINGER_MS = 10;
+const LINGER_MS = 50;
 
 /** The outcomes and extensions that a worker has yet to send: at most one of each for a job. */
 export class Acknowledgements {
@@ -50,7 +50,12 @@ export class Acknowledgements {
     const isEmpty = () => this.#outcomes.length + this.#extensions.length === 0;
     for (let failures = 0; !(this.#isEnding && isEmpty()); ) {
       await this.#changed.until(() => this.#isEnding || !isEmpty());
-      await pause(LINGER_MS);
+      const oldest = this.#outcomes[0];
+      await pause(this.#isEnding ? 0 : LINGER_MS);
+      // If a receive has taken that outcome, the next one is likely to take the others.
+      if (this.#extensions.length === 0 && this.#outcomes[0] !== oldest) {
+        continue;
+      }
       const taken = this.#extensions.splice(0, MAX_ACKS);
       taken.push(...this.#outcomes.splice(0, MAX_ACKS - taken.length));
       if (taken.length === 0) {
