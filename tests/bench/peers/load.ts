@@ -9,7 +9,7 @@ import { create, type Job, type Queue } from './queues.js';
 const [system, port, pid, workload] = process.argv.slice(2);
 const WORKERS = 32;
 const VALUE = 'x'.repeat(100);
-const isJofka = system === 'forced' || system === 'replicated';
+const isJofka = system === 'forced' || system === 'replicated' || system === 'client';
 const queue = await create(system, Number(port));
 const handled = new Int32Array(new SharedArrayBuffer(4));
 const count = () => Atomics.add(handled, 0, 1);
@@ -89,6 +89,8 @@ async function delayed() {
 // the numbers of jobs give each system a few seconds of work
 const workloads: Record<string, () => Promise<void>> = {
   single: () => drain(isJofka ? 50_000 : 20_000, () => queue.work(WORKERS, 1, count)),
+  serial: () => drain(3000, () => queue.work(1, 1, count)),
+  waiting: () => drain(10_000, () => queue.work(WORKERS, 1, () => setTimeout(1 + (count() % 5)))),
   hundred: () => drain(isJofka ? 400_000 : 60_000, () => queue.work(WORKERS, 100, count)),
   push: () => push(),
   'push-beside-silent': () => push(silent),

@@ -1,5 +1,6 @@
 // One queue of each system, with its usual client for Node.js.
 import { createHmac } from 'node:crypto';
+import { Jofka } from '@jofka/client';
 import { AckPolicy, jetstream, jetstreamManager, RetentionPolicy } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import { connect as connectAmqp } from 'amqplib';
@@ -68,6 +69,15 @@ async function jofka(port: number, name: string, durability: string): Promise<Qu
   };
 }
 
+/** The worker of the TypeScript client, with the same flushes as BullMQ. */
+async function client(port: number, name: string): Promise<Queue> {
+  const url = `http://${HOST}:${port}`;
+  return {
+    ...(await jofka(port, name, 'forced')),
+    work: (concurrency, _, handle) => new Jofka({ url }).worker<string>({ queue: name, concurrency }, (job) => handle(job.value)).done,
+  };
+}
+
 function bullmq(port: number, name: string): Queue {
   const connection = { host: HOST, port };
   const queue = new BullQueue(name, { connection, defaultJobOptions: { removeOnComplete: true } });
@@ -133,9 +143,9 @@ async function nats(port: number, name: string): Promise<Queue> {
   };
 }
 
-/** @param system a peer, or the durability of Jofka */
+/** @param system a peer, `client`, or the durability of Jofka */
 export function create(system: string, port: number): Queue | Promise<Queue> {
   const name = `jobs-${process.hrtime.bigint()}`;
-  const peers: Record<string, (port: number, name: string) => Queue | Promise<Queue>> = { bullmq, rabbitmq, nats };
+  const peers: Record<string, (port: number, name: string) => Queue | Promise<Queue>> = { client, bullmq, rabbitmq, nats };
   return peers[system]?.(port, name) ?? jofka(port, name, system);
 }

@@ -29,7 +29,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /**
  * Benchmarks queues beside Apache Kafka, BullMQ, RabbitMQ and NATS. See tests/README.md.
  *
- * <p>usage: QueueBench [nopeers] [runs=3] [warm=1] [out=FILE] [share] [cluster] [rest] [push] [delayed]
+ * <p>usage: QueueBench [nopeers] [runs=3] [warm=1] [out=FILE] [share] [cluster] [rest] [worker] [push] [delayed]
  */
 public final class QueueBench {
     private static final int HEAP_MIB = 512;
@@ -54,6 +54,7 @@ public final class QueueBench {
         bench.part("share", bench::share);
         bench.part("cluster", bench::cluster);
         bench.part("rest", bench::rest);
+        bench.part("worker", bench::worker);
         bench.part("push", bench::push);
         bench.part("delayed", bench::delayed);
         System.out.println(bench.figures.table());
@@ -149,6 +150,19 @@ public final class QueueBench {
                         .toList(),
                 peer -> load(peer, "single"));
         inTurns(peers.stream().filter(peer -> !peer.system.equals("bullmq")).toList(), peer -> load(peer, "hundred"));
+    }
+
+    private void worker() {
+        NodeProcess node = node();
+        List<Peer> peers = beside(node, "bullmq");
+        // the client's worker sends too few requests to get the node's code compiled
+        figures.recording(false);
+        load(peers.getFirst(), "single");
+        load(peers.getFirst(), "hundred");
+        peers.set(0, new Peer("jofka-forced", "client", node.rest().getPort(), node.pid()));
+        for (String workload : List.of("single", "waiting", "serial")) {
+            inTurns(peers, peer -> load(peer, workload));
+        }
     }
 
     private void push() {
