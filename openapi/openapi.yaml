@@ -3767,6 +3767,7 @@ components:
         failed: {type: integer, format: int32}
         duplicate: {type: boolean, description: The records were already appended by an earlier request. The results contain their original offsets}
         cursor: {type: string, description: "For the next request of the transaction, if there is one"}
+        partitions: {type: array, items: {type: integer, format: int32}, description: "In a dry run, the partition that each record would get"}
         olderSchemaId: {type: integer, format: int32, description: "In a dry run, a schema that encodes some of the values because a newer version would change their meaning"}
       example: {results: [{partition: 2, offset: 41, timestampMs: 1767225600000}], failed: 0}
     ProduceLine:

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Receives and acknowledges the records of a queue. Thread-safe; blocks. */
@@ -22,7 +23,7 @@ record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
     }
 
     /** Returns the members of each record. */
-    List<Map<String, @Nullable Object>> receive(int max) {
+    List<Map<String, @Nullable Object>> receive(int max, BooleanSupplier isWanted) {
         Map<String, Object> body = Map.of(
                 "maxRecords",
                 Math.min(max, MAX_RECORDS),
@@ -32,7 +33,7 @@ record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
                 lockTime.toMillis(),
                 "format",
                 "base64");
-        if (!(Json.members(nodes.call(post("receive", body).timeout(Duration.ofSeconds(30)))
+        if (!(Json.members(nodes.callWhile(post("receive", body).timeout(Duration.ofSeconds(30)), isWanted)
                                 .body())
                         .get("records")
                 instanceof List<?> records)) {

@@ -92,7 +92,8 @@ public final class Worker implements AutoCloseable {
     private void receive(int free) throws InterruptedException {
         int unused = free;
         try {
-            List<Map<String, @Nullable Object>> records = isRunning() ? calls.receive(free) : List.of();
+            List<Map<String, @Nullable Object>> records =
+                    isRunning() ? calls.receive(free, this::isRunning) : List.of();
             receiveFailure = null;
             for (Map<String, @Nullable Object> record : records) {
                 LockedJob job = locks.add(String.valueOf(record.get("receipt")));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,17 +62,22 @@ public final class Nodes implements AutoCloseable {
      * @throws JofkaException if there is no successful response
      */
     public HttpResponse call(HttpRequest request) {
-        return call(request, transport::exchange, response -> response, problem -> false);
+        return callWhile(request, () -> true);
+    }
+
+    /** Like {@link #call}, but makes no further attempt once the caller has no use for one. */
+    public HttpResponse callWhile(HttpRequest request, BooleanSupplier isWanted) {
+        return call(request, transport::exchange, response -> response, problem -> false, isWanted);
     }
 
     /** Like {@link #call}, but also returns the error responses that the caller expects. */
     public HttpResponse call(HttpRequest request, Predicate<Problem> isExpected) {
-        return call(request, transport::exchange, response -> response, isExpected);
+        return call(request, transport::exchange, response -> response, isExpected, () -> true);
     }
 
     /** Like {@link #call}, but returns the body as a stream, which the caller must close. */
     public InputStream open(HttpRequest request) {
-        return call(request, transport::open, Transport.Streamed::response, problem -> false).stream();
+        return call(request, transport::open, Transport.Streamed::response, problem -> false, () -> true).stream();
     }
 
     private interface ResponseExtractor<T> {
@@ -79,7 +85,11 @@ public final class Nodes implements AutoCloseable {
     }
 
     private <T> T call(
-            HttpRequest request, Exchange<T> exchange, ResponseExtractor<T> answered, Predicate<Problem> isExpected) {
+            HttpRequest request,
+            Exchange<T> exchange,
+            ResponseExtractor<T> answered,
+            Predicate<Problem> isExpected,
+            BooleanSupplier isWanted) {
         Duration longest = request.timeout().isZero() ? timeout : request.timeout();
         long end = System.nanoTime() + longest.toNanos();
         Backoff backoff = new Backoff();
@@ -120,7 +130,7 @@ public final class Nodes implements AutoCloseable {
                 throw interrupted(request);
             }
             isPerhapsDone |= failure.isOutcomeUnknown() && !request.method().equals("GET");
-            pause(pause, end, failure, request);
+            pause(pause, isWanted.getAsBoolean() ? end : System.nanoTime(), failure, request);
         }
     }
 

@@ -102,6 +102,19 @@ class RoundTripTest {
                 containsString("in /records/1: unpaired surrogate"));
     }
 
+    @Test
+    void aDryRunNamesThePartitionsThatTheRecordsThenGet() throws Exception {
+        server.topic("placed", 7);
+        String body = "{\"records\":[{\"key\":\"a\"},{\"key\":\"b\"},{\"key\":\"a\",\"partition\":3},{\"key\":\"c\"}]}";
+
+        JsonNode planned = MAPPER.readTree(
+                server.post("/topics/placed/records?dryRun=true", body).body());
+        JsonNode stored =
+                MAPPER.readTree(server.post("/topics/placed/records", body).body());
+
+        assertThat(planned.required("partitions"), is(MAPPER.createArrayNode().addAll(stored.findValues("partition"))));
+    }
+
     private static Sent draw(RandomJson random) {
         List<Header> headers = new ArrayList<>();
         for (int i = random.below(4) - 1; i > 0; i--) {

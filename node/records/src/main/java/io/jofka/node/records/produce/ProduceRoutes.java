@@ -142,11 +142,23 @@ public final class ProduceRoutes {
         JsonOut out = new JsonOut(64).ascii("{\"results\":[],\"failed\":0");
         try (RequestEncoding encoding = call.encoding();
                 RequestBody body = RequestBody.records(call.request(), context)) {
-            json.read(body, call.collector((_, _) -> 0, false, clock.wallMs(), encoding.of(call.target())));
+            BatchCollector records =
+                    call.collector(placement(call.target()), false, clock.wallMs(), encoding.of(call.target()));
+            json.read(body, records);
+            out.ascii(",\"partitions\":[");
+            for (int slot = 0; slot < records.size(); slot++) {
+                out.ascii(slot == 0 ? "" : ",")
+                        .number(records.batches().get(records.batchOf(slot)).partition());
+            }
+            out.raw(']');
             encoding.olderSchema()
                     .ifPresent(id -> out.ascii(",\"olderSchemaId\":").number(id));
         }
         context.responses().json(call.response(), out.ascii("}"));
+    }
+
+    private PartitionChooser placement(TopicTarget target) {
+        return PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
     }
 
     private ProduceCall withTraceIfEnabled(ProduceCall call) {
@@ -207,8 +219,7 @@ public final class ProduceRoutes {
                 idempotentCopies.serve(call, CopiedRecord.identity(copies), source);
                 return;
             }
-            PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
-            BatchCollector records = call.collector(placement, false, clock.wallMs(), encoding.of(target));
+            BatchCollector records = call.collector(placement(target), false, clock.wallMs(), encoding.of(target));
             source.accept(records);
             if (!dryRun) {
                 ProduceResults.requireStored(records, appends.append(target, records, call.options()));
@@ -246,9 +257,11 @@ public final class ProduceRoutes {
     private void producePlain(ProduceCall call, RecordSource source) {
         TopicTarget target = call.target();
         Producer producer = call.producer();
-        PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
         BatchCollector records = call.collector(
-                placement, producer != null, clock.wallMs(), call.encoding().of(target));
+                placement(target),
+                producer != null,
+                clock.wallMs(),
+                call.encoding().of(target));
         try (RequestBody body = RequestBody.records(call.request(), context)) {
             try {
                 source.read(body, records);
