@@ -47,7 +47,7 @@ class TypeScriptClientIT {
         <script type="importmap">{"imports":{"@jofka/client":"/dist/index.js"}}</script>
         <script type="module">
           import { Jofka } from '@jofka/client';
-          const jofka = new Jofka({ url: '%s', token: async () => 'a-token' });
+          const jofka = new Jofka({ url: 'NODE', token: async () => 'a-token' });
           const producer = jofka.producer();
           for await (const { value } of jofka.tail('pings', { from: 'earliest' })) await producer.send('echoes', { value });
         </script>""";
@@ -201,7 +201,7 @@ class TypeScriptClientIT {
             boolean isScript = path.matches("/dist/\\w+\\.js");
             byte[] body = isScript
                     ? Files.readAllBytes(project.resolve("node_modules/@jofka/client" + path))
-                    : ECHO_PAGE.formatted(node.rest()).getBytes(StandardCharsets.UTF_8);
+                    : ECHO_PAGE.replace("NODE", node.rest().toString()).getBytes(StandardCharsets.UTF_8);
             request.getResponseHeaders().set("Content-Type", isScript ? "text/javascript" : "text/html");
             request.sendResponseHeaders(200, body.length);
             request.getResponseBody().write(body);
