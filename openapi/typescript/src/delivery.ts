@@ -99,8 +99,7 @@ export class Delivery {
       const faults = faultsOf(error);
       const others = part.filter((_, index) => !faults.has(index));
       if (error instanceof SendError || !isAboutRecords(error)) {
-        this.#fail(part, error);
-        this.#fail(parts.splice(0).flat(), new JofkaError(error.code, 'An earlier record has failed.', error));
+        this.#fail([part, ...parts.splice(0)].flat(), error);
       } else if (others.length < part.length) {
         for (const [index, fault] of faults) {
           this.#fail(part.slice(index, index + 1), fault);
@@ -133,7 +132,6 @@ export class Delivery {
     const timeoutMs = Math.min(60_000, Math.ceil(this.#connection.requestTimeoutMs * 0.8));
     const path = `${partitionPath}/records?timeoutMs=${timeoutMs}`;
     const body = bodyOf(part);
-    let isInDoubt = false;
     for (let failures = 1; ; failures++) {
       const sequence = await this.#sequences.of(partitionPath, this.#deadline);
       const headers = {
@@ -145,13 +143,21 @@ export class Delivery {
       try {
         const { results } = await this.#connection.send(call, this.#deadline);
         sequence.next = (sequence.next + part.length) % 2 ** 31;
+        sequence.doubtful = undefined;
         part.forEach((record, index) => void record.resolve(results[index] as Stored));
         return;
       } catch (thrown) {
         const error = thrown as JofkaError;
         // The leader lacks the earlier records of this id, so it has not stored these either.
-        const isForgotten = hasCode(error, 'SEQUENCE_GAP', 'UNKNOWN_PRODUCER_ID', 'FENCED_PRODUCER');
-        isInDoubt = !isForgotten && (isInDoubt || leavesOutcomeOpen(error));
+        const isForgotten =
+          hasCode(error, 'SEQUENCE_GAP', 'UNKNOWN_PRODUCER_ID', 'FENCED_PRODUCER') &&
+          (sequence.doubtful ?? body) === body;
+        sequence.doubtful ??= leavesOutcomeOpen(error) ? body : undefined;
+        if (error.status === 413 && part.length > 1 && faultsOf(error).size === 0) {
+          // The first half gets the same numbers, which the leader rejects if it has stored the whole.
+          throw error;
+        }
+        const isInDoubt = !isForgotten && sequence.doubtful !== undefined;
         const repeats =
           (isForgotten || error.retriable) && (await this.#connection.backOff(call, error, failures, this.#deadline));
         if (isForgotten || (isInDoubt && !repeats)) {

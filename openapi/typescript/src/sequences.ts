@@ -5,6 +5,8 @@ import type { ProducerIdentity } from './schemas.js';
 export interface Sequence {
   readonly producerId: number;
   next: number;
+  /** The body of a request with these numbers that may have been stored. */
+  doubtful?: string;
 }
 
 /** Numbers the records of each partition, as Kafka's idempotent producer does. */

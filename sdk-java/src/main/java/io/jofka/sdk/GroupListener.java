@@ -32,7 +32,7 @@ final class GroupListener<K, V> implements Listener {
     /** How often handled records are committed and handlers are checked. */
     private static final Duration TICK = Duration.ofMillis(200);
 
-    private static final Duration LOGIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration REJECTED_PAUSE = Duration.ofSeconds(1);
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClientContext context;
@@ -46,6 +46,9 @@ final class GroupListener<K, V> implements Listener {
     private final Completion completion = new Completion();
     private final Runnable onClientClose = this::abort;
     private final Map<PartitionName, Long> committed = new ConcurrentHashMap<>();
+
+    /** Why a partition waits although no handler has failed. */
+    private final Map<PartitionName, String> blocked = new ConcurrentHashMap<>();
 
     /** This and all fields below belong to the thread that polls. */
     private final Set<PartitionName> paused = new HashSet<>();
@@ -74,8 +77,8 @@ final class GroupListener<K, V> implements Listener {
                 settings.group(),
                 Stream.concat(settings.topics().stream(), settings.deadLetterTopic().stream())
                         .toList());
-        TurnRunner<K, V> runner =
-                new TurnRunner<>(context, settings, dispatcher, consumer.reader(), handler, deadLetters, this::fail);
+        TurnRunner<K, V> runner = new TurnRunner<>(
+                context, settings, dispatcher, consumer.reader(), handler, deadLetters, blocked, this::fail);
         Thread polling = Threads.platform("jofka-listener-" + settings.group(), this::run);
         // a program that has started a listener goes on running
         polling.setDaemon(false);
@@ -152,12 +155,12 @@ final class GroupListener<K, V> implements Listener {
                             .filter(record -> !record.partition().topic().equals(deadLetters.topic()))
                             .toList();
         } catch (ProblemException e) {
-            if (!e.is(Fault.UNAUTHENTICATED)) {
+            if (!e.is(Fault.UNAUTHENTICATED) && context.nodes().outage().isEmpty()) {
                 throw e;
             }
 
-            warnings.warn("Group '" + settings.group() + "' cannot log in; retrying. " + e.getMessage());
-            LockSupport.parkNanos(LOGIN_PAUSE.toNanos());
+            warnings.warn("Group '" + settings.group() + "' cannot be joined; retrying.  " + e.getMessage());
+            LockSupport.parkNanos(REJECTED_PAUSE.toNanos());
             return List.of();
         }
     }
@@ -212,6 +215,7 @@ final class GroupListener<K, V> implements Listener {
             positions.keySet().retainAll(arePositionsSafe ? names : Set.of());
             paused.removeAll(names);
             Map<PartitionName, Long> offsets = dispatcher.release(names, positions, timeout);
+            blocked.keySet().removeAll(names);
             if (dispatcher.isRunning(names)) {
                 LOG.log(
                         Level.WARNING,
@@ -246,7 +250,12 @@ final class GroupListener<K, V> implements Listener {
 
     @Override
     public Optional<String> problem() {
-        return isRunning() ? context.nodes().outage().or(topics::problem) : Optional.of(completion.reason());
+        return isRunning()
+                ? context.nodes()
+                        .outage()
+                        .or(topics::problem)
+                        .or(() -> blocked.values().stream().findAny())
+                : Optional.of(completion.reason());
     }
 
     @Override

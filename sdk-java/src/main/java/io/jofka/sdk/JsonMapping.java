@@ -58,21 +58,36 @@ final class JsonMapping<T> implements Serde<T> {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("The mapper must be a Jsonb or an ObjectMapper, not a "
                         + mapper.getClass().getName() + "."));
-        // as the declared type of a value, a class would hide the members of its subclasses
-        boolean isGeneric = type instanceof ParameterizedType;
         if (isJsonb()) {
             Method write = Calls.method(mapper, "toJson", new Object(), type);
             Method read = Calls.method(mapper, "fromJson", "", type);
-            writer = value -> (String) invoke(mapper, write, value, isGeneric ? type : value.getClass());
+            writer = value ->
+                    (String) invoke(mapper, write, value, value.getClass() == rawType() ? type : value.getClass());
             reader = json -> (T) invoke(mapper, read, json, type);
         } else {
             Object javaType = call(mapper, "constructType", type);
-            Object target = isGeneric ? call(mapper, "writerFor", javaType) : mapper;
-            Method write = Calls.method(target, "writeValueAsString", "");
             Method read = Calls.method(mapper, "readValue", "", javaType);
-            writer = value -> (String) invoke(target, write, value);
+            Map<Class<?>, Function<T, String>> writers = new ConcurrentHashMap<>();
+            writer = value -> writers.computeIfAbsent(value.getClass(), actual -> jacksonWriter(javaType, actual))
+                    .apply(value);
             reader = json -> (T) invoke(mapper, read, json, javaType);
         }
+    }
+
+    private Class<?> rawType() {
+        return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+    }
+
+    /** Writes all members of the actual class. Without the declared arguments, Jackson would leave out the type ids of its content. */
+    private Function<T, String> jacksonWriter(Object declared, Class<?> actual) {
+        Object target = type instanceof Class
+                ? mapper
+                : call(
+                        call(mapper, "writer"),
+                        "forType",
+                        call(call(mapper, "getTypeFactory"), "constructSpecializedType", declared, actual, true));
+        Method write = Calls.method(target, "writeValueAsString", "");
+        return value -> (String) invoke(target, write, value);
     }
 
     /** The JSON {@code null} is read as null, like a tombstone. */
@@ -137,8 +152,7 @@ final class JsonMapping<T> implements Serde<T> {
         return fields.computeIfAbsent(
                 isWriting,
                 same -> new ClassFields(
-                        isJsonb() ? JsonbModel.of(mapper, type) : JacksonModel.of(mapper, type, isWriting),
-                        (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type)));
+                        isJsonb() ? JsonbModel.of(mapper, type) : JacksonModel.of(mapper, type, isWriting), rawType()));
     }
 
     /**

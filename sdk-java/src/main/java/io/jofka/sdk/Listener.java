@@ -30,8 +30,8 @@ public interface Listener extends AutoCloseable {
     boolean isRunning();
 
     /**
-     * Why the listener cannot work at the moment, for a health check: it has stopped, no node responds, its login is rejected, or one of
-     * its topics does not exist. Empty if nothing is known to be wrong.
+     * Why the listener cannot work at the moment, for a health check: it has stopped, no node responds, its login is rejected, one of
+     * its topics does not exist, or a record can be neither read nor copied to the dead-letter topic. Empty if nothing is known to be wrong.
      */
     default Optional<String> problem() {
         return isRunning() ? Optional.empty() : Optional.of("It has stopped.");

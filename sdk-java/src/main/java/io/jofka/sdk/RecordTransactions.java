@@ -198,7 +198,10 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 failed.addSuppressed(why);
                 if (transaction.isOver() || !failed.isTransient()) {
                     needsAbort = !transaction.hasConsumers();
-                    throw failed;
+                    throw transaction.mayBeCommitted() && !failed.isOutcomeUnknown()
+                            ? new UnknownOutcomeException(
+                                    "It is not known whether the transaction was committed.", failed)
+                            : failed;
                 }
                 if (pause(backoff, end)) {
                     continue;

@@ -1,6 +1,7 @@
 package io.jofka.sdk;
 
 import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.listen.Dispatcher;
@@ -8,6 +9,7 @@ import io.jofka.sdk.listen.Turn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +28,7 @@ record TurnRunner<K, V>(
         RecordReader<K, V> reader,
         Listener.Handler<K, V> handler,
         @Nullable DeadLetters deadLetters,
+        Map<PartitionName, String> blocked,
         java.util.function.Consumer<Throwable> stop) {
     private static final Logger LOG = System.getLogger(Listener.class.getName());
 
@@ -47,6 +50,9 @@ record TurnRunner<K, V>(
                 try {
                     next = run(turn);
                 } finally {
+                    if (next != Next.RETRY_UNCOUNTED) {
+                        blocked.remove(turn.partition());
+                    }
                     boolean retries = next == Next.RETRY || next == Next.RETRY_UNCOUNTED;
                     dispatcher.end(turn, next == Next.RETRY, retries ? settings.backoff(turn.pauses()) : null);
                 }
@@ -165,6 +171,7 @@ record TurnRunner<K, V>(
     private Next postpone(Turn turn, String problem, Throwable why) {
         Duration pause = settings.backoff(turn.pauses());
         LOG.log(Level.WARNING, describe(turn) + " " + problem + "; retrying in " + pause.toMillis() + " ms.", why);
+        blocked.put(turn.partition(), describe(turn) + " " + problem + ": " + why.getMessage());
         return Next.RETRY_UNCOUNTED;
     }
 

@@ -117,7 +117,8 @@ public final class Worker implements AutoCloseable {
                     || (failure instanceof ProblemException rejection
                             && rejection.problem().status() / 100 == 4
                             && !rejection.isRetriable()
-                            && !rejection.is(Fault.UNAUTHENTICATED))) {
+                            && !rejection.is(Fault.UNAUTHENTICATED)
+                            && calls.nodes().outage().isEmpty())) {
                 throw failure;
             }
             receiveFailure = failure.getMessage();

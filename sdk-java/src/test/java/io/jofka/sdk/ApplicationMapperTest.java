@@ -5,6 +5,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -82,10 +83,15 @@ public class ApplicationMapperTest {
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-    @JsonSubTypes(@JsonSubTypes.Type(value = Paid.class, name = "paid"))
+    @JsonSubTypes({
+        @JsonSubTypes.Type(value = Paid.class, name = "paid"),
+        @JsonSubTypes.Type(value = Left.class, name = "left")
+    })
     public interface Event {}
 
     public record Paid(long cents) implements Event {}
+
+    public record Left() implements Event {}
 
     static Stream<Object> jacksons() {
         return Stream.of(new ObjectMapper().findAndRegisterModules(), new tools.jackson.databind.ObjectMapper());
@@ -180,6 +186,29 @@ public class ApplicationMapperTest {
             assertThat(serde.fromBytes(ByteBuffer.wrap(serde.toBytes(envelope))).data, is(envelope.data));
         }
         assertThat(fields(mapper, ENVELOPE, false), hasItems("@:Envelope", "data:object[]?", "data.id:long"));
+    }
+
+    public interface Change<T> {}
+
+    public record Made<T>(T data) implements Change<T> {}
+
+    @ParameterizedTest
+    @MethodSource("mappers")
+    void aSubtypeOfAGenericTypeIsWrittenWhole(Object mapper) {
+        Serde<Change<String>> one = Serde.json(mapper, new TypeReference<Change<String>>() {}.getType());
+        Serde<List<Change<String>>> list = Serde.json(mapper, new TypeReference<List<Change<String>>>() {}.getType());
+
+        assertThat(new String(one.toBytes(new Made<>("a")), UTF_8), is("{\"data\":\"a\"}"));
+        assertThat(new String(list.toBytes(List.of(new Made<>("a"))), UTF_8), is("[{\"data\":\"a\"}]"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("jacksons")
+    void aSubtypeIgnoresTheNullsOfItsSiblings(Object mapper) {
+        Serde<Event> typed = ((JsonMapping<Event>) Serde.json(mapper, Event.class)).strict(false);
+
+        assertThat(read(typed, "{'type':'left','cents':null}"), is(new Left()));
+        assertThrows(IllegalArgumentException.class, () -> read(typed, "{'type':'paid','cents':null}"));
     }
 
     @ParameterizedTest

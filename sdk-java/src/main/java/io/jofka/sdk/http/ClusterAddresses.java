@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class ClusterAddresses {
     /** Its value is the id of the cluster, a slash and the id of the node. */
-    private static final String IDENTITY = "Jofka-Node";
+    static final String IDENTITY = "Jofka-Node";
 
     /** Has no credentials, since anything may listen at the address. */
     private static final HttpRequest PROBE =

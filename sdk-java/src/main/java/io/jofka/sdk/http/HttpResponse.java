@@ -25,7 +25,7 @@ public final class HttpResponse {
         this(status, headers, body, false);
     }
 
-    HttpResponse(int status, Function<String, Optional<String>> headers, byte[] body, boolean hasLoginEnded) {
+    private HttpResponse(int status, Function<String, Optional<String>> headers, byte[] body, boolean hasLoginEnded) {
         this.hasLoginEnded = hasLoginEnded;
         this.status = status;
         this.headers = headers;
@@ -61,6 +61,10 @@ public final class HttpResponse {
         return status / 100 == 2;
     }
 
+    HttpResponse asEndOfLogin() {
+        return new HttpResponse(status, headers, body, true);
+    }
+
     /** Whether this rejects the credentials of a client that has logged in before. Its problem can then be retried. */
     boolean hasLoginEnded() {
         return hasLoginEnded;
@@ -85,10 +89,21 @@ public final class HttpResponse {
      */
     public Problem problem() {
         Problem sent = sentProblem();
-        boolean isOfNode = sent.fault().isPresent()
-                || (!sent.code().isEmpty() && sent.type().startsWith("/problems/"));
-        Problem problem = isOfNode ? sent : ofRegistry().orElseGet(() -> ofGateway(sent));
+        Problem problem = isOfNode(sent) ? sent : ofRegistry().orElseGet(() -> ofGateway(sent));
         return hasLoginEnded ? Problems.asRetriable(problem) : problem;
+    }
+
+    private static boolean isOfNode(Problem sent) {
+        return sent.fault().isPresent()
+                || (!sent.code().isEmpty() && sent.type().startsWith("/problems/"));
+    }
+
+    /** Whether this is an error that no node has sent. */
+    boolean isOfGateway() {
+        return !isOk()
+                && header(ClusterAddresses.IDENTITY).isEmpty()
+                && !isOfNode(sentProblem())
+                && ofRegistry().isEmpty();
     }
 
     /** A schema registry has errors of its own. Those about subjects and schemas keep their numbers. */

@@ -103,9 +103,7 @@ public final class Nodes implements AutoCloseable {
                 T exchanged = exchange.with(node, attempt(request, end));
                 HttpResponse response = answered.of(exchanged);
                 accept(node, response, exchanged);
-                outage = response.status() == 401
-                        ? "The login is rejected. " + response.problem().detail()
-                        : null;
+                noteOutage(response);
                 if (response.isOk() || isExpected.test(response.problem())) {
                     return exchanged;
                 }
@@ -142,6 +140,17 @@ public final class Nodes implements AutoCloseable {
                 streamed.stream().close();
             }
             throw foreign;
+        }
+    }
+
+    /** A limit on requests or on failed logins says nothing about an outage, and neither begins nor ends one. */
+    private void noteOutage(HttpResponse response) {
+        if (response.status() == 401) {
+            outage = "The login is rejected. " + response.problem().detail();
+        } else if (response.status() != 429) {
+            outage = response.status() != 413 && response.isOfGateway()
+                    ? response.problem().detail()
+                    : null;
         }
     }
 

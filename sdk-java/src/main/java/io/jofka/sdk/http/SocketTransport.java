@@ -8,7 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -36,12 +36,12 @@ public final class SocketTransport implements Transport {
 
     private final Dialer dialer;
     private final SocketTimeouts timeouts;
-    private final Supplier<String> authorization;
+    private final Logins logins;
     private final Map<URI, ConcurrentLinkedDeque<Connection>> idle = new ConcurrentHashMap<>();
     private final Set<Connection> busy = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor deadlines;
     private final AtomicBoolean isSweeping = new AtomicBoolean();
-    private volatile boolean hasLoggedIn;
+    private volatile boolean hasReachedNode;
     private volatile boolean isClosed;
 
     /** {@code authorization} returns the value of the {@code Authorization} header for each request; empty for none. */
@@ -65,7 +65,7 @@ public final class SocketTransport implements Transport {
             ScheduledThreadPoolExecutor deadlines) {
         this.dialer = dialer;
         this.timeouts = timeouts;
-        this.authorization = authorization;
+        this.logins = new Logins(authorization, System::nanoTime);
         this.deadlines = deadlines;
         deadlines.setRemoveOnCancelPolicy(true);
     }
@@ -85,6 +85,10 @@ public final class SocketTransport implements Transport {
     @Override
     public HttpResponse exchange(URI node, HttpRequest request) throws IOException, InterruptedException {
         String caller = caller(request);
+        Optional<HttpResponse> rejected = logins.recentRejection(caller);
+        if (rejected.isPresent()) {
+            return rejected.get();
+        }
         byte[] text = head(node, request, caller);
         Connection connection = connection(node);
         ScheduledFuture<?> deadline = deadline(connection, request);
@@ -112,6 +116,10 @@ public final class SocketTransport implements Transport {
     @Override
     public Streamed open(URI node, HttpRequest request) throws IOException, InterruptedException {
         String caller = caller(request);
+        Optional<HttpResponse> rejected = logins.recentRejection(caller);
+        if (rejected.isPresent()) {
+            return new Streamed(rejected.get(), InputStream.nullInputStream());
+        }
         byte[] text = head(node, request, caller);
         Connection connection = connection(node);
         ScheduledFuture<?> deadline = deadline(connection, request);
@@ -165,22 +173,21 @@ public final class SocketTransport implements Transport {
         return e instanceof IOException broken ? broken : new IOException("cannot read the response: " + e, e);
     }
 
-    /** The application may ask an identity provider here, which can be away for a while. */
     private String caller(HttpRequest request) throws NotSent {
-        try {
-            return request.headers().containsKey(AUTHORIZATION) ? "" : Objects.requireNonNull(authorization.get());
-        } catch (Exception e) {
-            // also checked exceptions, which other languages of the JVM can throw
-            throw new NotSent("the credentials are not available (" + e + ")", e);
-        }
+        return request.headers().containsKey(AUTHORIZATION) ? "" : logins.caller();
     }
 
-    /** Credentials that have never worked are a mistake. Others have expired or were changed, which can pass. */
-    private HttpResponse response(Connection.Head head, byte[] body, String caller) {
-        if (!hasLoggedIn && !caller.isEmpty() && head.status() / 100 == 2) {
-            hasLoggedIn = true;
+    /** At first, a gateway without a route means a wrong address. Later it is an outage, as when a tunnel is offline. */
+    private HttpResponse response(Connection.Head head, byte[] body, String caller) throws NotSent {
+        HttpResponse response = new HttpResponse(head.status(), head::header, body);
+        if (!hasReachedNode && response.isOk()) {
+            hasReachedNode = true;
+        } else if (hasReachedNode
+                && (head.status() / 100 == 3 || head.status() == 403 || head.status() == 404)
+                && response.isOfGateway()) {
+            throw new NotSent("a gateway has responded with status " + head.status() + " instead of a node");
         }
-        return new HttpResponse(head.status(), head::header, body, hasLoggedIn && head.status() == 401);
+        return logins.onResponse(caller, response);
     }
 
     private static byte[] head(URI node, HttpRequest request, String caller) {

@@ -67,10 +67,11 @@ public final class ClassFields {
         String type = add(property.value(), path + ".", isOptional);
         boolean isPrimitive = property.declared().isPrimitive();
         if (!property.value().equals(Mapped.ANY)) {
+            // a record of another subclass may have null here, so that counts as absent
             values.addField(
                     path + ".",
                     type.startsWith("time") && property.hasUnit() ? Mapped.ANY.name() : type,
-                    property.declared());
+                    isOptional && isPrimitive ? Object.class : property.declared());
             if (isPrimitive) {
                 values.addPrimitive(prefix, property.name());
             }

@@ -106,7 +106,7 @@ public final class ValueCheck {
             members.forEach((name, value) -> checkField(prefix + name, value, hasTextTimes));
             warnOfRename(prefix, members.keySet());
             for (String name : primitives.getOrDefault(prefix, Set.of())) {
-                if (!members.containsKey(name)) {
+                if (members.get(name) == null) {
                     absent.add(prefix + name);
                 }
             }

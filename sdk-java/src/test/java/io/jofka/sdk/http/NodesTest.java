@@ -67,6 +67,20 @@ class NodesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"503", "404", "401 {\"code\":\"UNAUTHENTICATED\"}"})
+    void anOutageLastsUntilANodeAcceptsTheLogin(String response) {
+        HttpRequest once = HttpRequest.of("POST", "/topics").timeout(Duration.ofNanos(1));
+        for (String next : List.of(response, "429 {\"code\":\"TOO_MANY_REQUESTS\"}")) {
+            script.responses.clear();
+            failure(once, next);
+            assertThat(next, nodes.outage().isPresent(), is(true));
+        }
+        script.responses.clear();
+        failure(once, "404 {\"code\":\"NOT_FOUND\"}");
+        assertThat(nodes.outage().isPresent(), is(false));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"500", "502", "503", "504", "503 {\"code\":\"BUSY\"}", LOST})
     void aChangeThatMayHaveBeenForwardedIsNotRepeated(String response) {
         JofkaException failure = failure(HttpRequest.of("POST", "/topics"), response, DONE);

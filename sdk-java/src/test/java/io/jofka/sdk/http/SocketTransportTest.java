@@ -136,6 +136,16 @@ class SocketTransportTest {
     }
 
     @Test
+    void aGatewayWithoutARouteIsAnOutageOnceANodeHasResponded() throws Exception {
+        String noRoute = "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n";
+
+        assertThat(get(noRoute).isOfGateway(), is(true));
+        get(SMALL);
+        assertThrows(NotSent.class, () -> get(noRoute));
+        assertThat(get(noRoute.replace("Found", "Found\r\nJofka-Node: c/1")).status(), is(404));
+    }
+
+    @Test
     void aRequestIsNotSentIfItsCredentialsAreNotAvailableAndAProbeNeedsNone() throws Exception {
         HttpRequest request = HttpRequest.get("/").timeout(Duration.ofSeconds(20));
         try (SocketTransport away = new SocketTransport(Duration.ofSeconds(20), null, () -> {

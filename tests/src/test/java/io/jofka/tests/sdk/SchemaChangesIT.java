@@ -12,7 +12,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.jofka.sdk.Listener;
+import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.tests.harness.Await;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -312,6 +315,21 @@ public class SchemaChangesIT extends TypedTopicFixture {
     }
 
     @Test
+    void aListenerThatCannotReadItsTopicSaysSo() {
+        avro("{'name':'other','type':'string'}");
+        sendJson("{'other':'a'}");
+        try (Listener listener = sdk.client
+                .listener(topic, Serde.text(), Serde.json(Tag.class))
+                .topics(topic)
+                .start(_ -> {})) {
+            Await.until(
+                    SdkFixture.DEADLINE,
+                    "the listener has a problem",
+                    () -> listener.problem().orElse("").contains("cannot be read now"));
+        }
+    }
+
+    @Test
     void typeArgumentsGetTheirFields() {
         protobuf(
                 "message Fare { Range route = 1; } message Range { Cents from = 1; } message Cents { int64 amount_cents = 1; }");
@@ -324,6 +342,20 @@ public class SchemaChangesIT extends TypedTopicFixture {
         avro("{'name':'tag','type':'string','default':''}");
         avro("{'name':'reference','type':'string','default':'','aliases':['tag']}");
         assertThat(read(Tolerant.class, send(Tag.class, new Tag("a"))), is(new Tolerant("a", false)));
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    public record Terse(int qty, boolean gift) {}
+
+    @Test
+    void aZeroThatTheMapperLeavesOutIsNotAnotherDefault() {
+        avro("{'name':'qty','type':'int','default':1},{'name':'gift','type':'boolean','default':false}");
+
+        assertThat(read(Terse.class, send(Terse.class, new Terse(2, false))), is(new Terse(2, false)));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Terse.class, new Terse(0, true)))
+                        .getMessage(),
+                containsString("has left out 'qty'"));
     }
 
     @Test

@@ -8,12 +8,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the fields of a record. */
 final class AvroFields {
+    private static final Set<Schema.Type> PRIMITIVES = Set.of(
+            Schema.Type.NULL,
+            Schema.Type.BOOLEAN,
+            Schema.Type.INT,
+            Schema.Type.LONG,
+            Schema.Type.FLOAT,
+            Schema.Type.DOUBLE);
+
     private final SchemaFields fields = new SchemaFields();
     private final List<AvroType> enclosing = new ArrayList<>();
 
@@ -28,15 +37,20 @@ final class AvroFields {
         for (int i = 0; i < record.children.length; i++) {
             AvroType field = record.children[i];
             String path = prefix + record.names.get(i);
-            record.schema
-                    .getFields()
-                    .get(i)
-                    .aliases()
-                    .forEach(alias -> fields.formerNames().put(prefix + alias, path));
+            Schema.Field declared = record.schema.getFields().get(i);
+            declared.aliases().forEach(alias -> fields.formerNames().put(prefix + alias, path));
+            if (field.branches().stream().allMatch(branch -> PRIMITIVES.contains(branch.kind))
+                    && isNonZero(declared.defaultVal())) {
+                fields.nonZeroDefaults().add(path);
+            }
             boolean isNullable = field.branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL);
             fields.add(path, type(field, path) + (isNullable ? SchemaFields.NULLABLE : ""));
         }
         enclosing.removeLast();
+    }
+
+    private static boolean isNonZero(@Nullable Object value) {
+        return Boolean.TRUE.equals(value) || (value instanceof Number number && number.doubleValue() != 0);
     }
 
     private String type(AvroType type, String path) {

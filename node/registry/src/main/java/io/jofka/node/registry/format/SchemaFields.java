@@ -2,10 +2,12 @@ package io.jofka.node.registry.format;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
@@ -28,6 +30,12 @@ public final class SchemaFields {
 
     private final Map<String, String> formerNames = new HashMap<>();
     private final Map<String, String> unsetSymbols = new HashMap<>();
+    private final Set<String> nonZeroDefaults = new HashSet<>();
+
+    /** The paths of Avro fields whose default is true, or a number other than 0. */
+    public Set<String> nonZeroDefaults() {
+        return nonZeroDefaults;
+    }
 
     /** Notes the symbol that a Protobuf enum shows if nobody has set it. */
     public void unsetSymbol(String path, String symbol) {

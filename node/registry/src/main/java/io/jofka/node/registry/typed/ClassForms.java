@@ -49,7 +49,14 @@ final class ClassForms {
         Predicate<String> omitsNull = path -> schema.property(path, new HashMap<>())
                 .map(property -> !property.isRequired() && !property.isNullable() && !nulls.containsKey(path))
                 .orElse(fields.types().containsKey(path));
-        return new FieldRules(nulls, Map.of(), omitsForbidden ? omitsNull : FieldRules.KEEPS_NULLS, mapDepths);
+        Map<String, String> absent = new HashMap<>(nulls);
+        Map<String, Consumer<String>> checks = new HashMap<>();
+        fields.types()
+                .forEach((path, type) -> schema.property(path, mapDepths)
+                        .flatMap(ParsedSchema.Property::defaultJson)
+                        .filter(json -> !json.matches("null|false|-?0(\\.0*)?"))
+                        .ifPresent(_ -> requirePrimitive(path, type, absent, checks)));
+        return new FieldRules(absent, checks, omitsForbidden ? omitsNull : FieldRules.KEEPS_NULLS, mapDepths);
     }
 
     /** Keeps a version from changing values: Avro would store its default for a null that a mapper leaves out. */
@@ -91,10 +98,31 @@ final class ClassForms {
                     }
                 });
             }
+            if (target.fields().nonZeroDefaults().contains(path)) {
+                requirePrimitive(path, ofClass, nulls, checks);
+            }
         });
         return new FieldRules(
                         nulls, checks, FieldRules.KEEPS_NULLS, target.fields().mapDepths())
                 .withCopies(copies);
+    }
+
+    /** A mapper may leave out 0 and false, and the default would then take their place. */
+    private static void requirePrimitive(
+            String path, String ofClass, Map<String, String> absent, Map<String, Consumer<String>> checks) {
+        if (ofClass.matches("boolean|byte|short|int|long|float|double")) {
+            absent.put(path, "null");
+            checks.merge(
+                    path,
+                    json -> {
+                        if (json.equals("null")) {
+                            throw new InvalidValue(
+                                    "The mapper has left out '" + Parameters.abbreviate(path)
+                                            + "', whose default in the schema is not 0 or false. Have it write the field; in Jackson, remove NON_DEFAULT.");
+                        }
+                    },
+                    Consumer::andThen);
+        }
     }
 
     private static void requireStorableTime(String path, String json) {

@@ -128,6 +128,9 @@ record FieldRules(
             missing.keySet().removeAll(rules.aliases.keySet());
             missing.putAll(aliased.chosen());
             missing.forEach((field, value) -> {
+                if (value.equals("null") && rules.checks.containsKey(field)) {
+                    rules.checks.get(field).accept(value);
+                }
                 byte[] text = value.getBytes(StandardCharsets.UTF_8);
                 out.ascii(out.length() > first ? "," : "")
                         .string(field.substring(prefix.length()))
@@ -140,9 +143,7 @@ record FieldRules(
         private void copy(String field, String value, Map<String, String> added) {
             rules.copies.forEach((path, source) -> {
                 if (source.equals(field)) {
-                    if (value.equals("null") && rules.checks.containsKey(path)) {
-                        rules.checks.get(path).accept(value);
-                    }
+
                     added.put(path, value);
                 }
             });
