@@ -28,12 +28,12 @@ export interface Call<T> {
   expects?: keyof T & string;
   /** How long the node may wait before it responds. */
   waitMs?: number;
-  /** Lowers the request timeout. */
+  /** Lowers the request timeout and the pause of a `Retry-After`, for a request that a lock or a session depends on. */
   timeoutMs?: number;
 }
 
-/** With these, a gateway rejects the request itself. Any other response without a problem is an outage. */
-const FINAL_STATUSES = [400, 403, 413, 414, 431];
+/** With these, a gateway rejects the size of the request. Any other response without a problem is an outage. */
+const FINAL_STATUSES = [413, 414, 431];
 const MAX_RETRY_AFTER_MS = 60_000;
 
 /** Encodes a name as a segment of a path. */
@@ -144,7 +144,8 @@ export class Connection {
   async backOff<T>(call: Call<T>, error: JofkaError, failures: number, signal?: AbortSignal): Promise<boolean> {
     if (!signal?.aborted) {
       this.warn(`${call.method} ${call.path.split('?')[0]} failed and is repeated.`, error);
-      await pause(Math.max(backoffMs(failures), error.retryAfterMs ?? 0), signal);
+      const askedMs = Math.min(error.retryAfterMs ?? 0, (call.timeoutMs ?? Infinity) / 4);
+      await pause(Math.max(backoffMs(failures), askedMs), signal);
     }
     return !signal?.aborted;
   }

@@ -139,3 +139,13 @@ test('close fails after its timeout if no node takes the commit', async () => {
   await advance(30_000);
   expect([closed, vi.getTimerCount()]).toMatchObject([{ error: { status: 502 } }, 0]);
 });
+
+test('a poll that hangs is repeated within the session', async () => {
+  const hangs = [never()];
+  const { jofka, group } = fakeGroup(['a'], ({ action, body }) =>
+    action === 'poll' && body.cursor === '1' ? hangs.shift() : undefined,
+  );
+  jofka.consumer(OPTIONS, () => {});
+  await advance(30_000);
+  expect(group).toMatchObject({ committed: 1, joins: 1 });
+});

@@ -32,7 +32,7 @@ export class Jofka {
     return new Consumer(this.#connection, options, handler);
   }
 
-  /** Follows a topic, from the moment that a `for await` loop over the result begins. */
+  /** Follows a topic while a `for await` loop runs over the result. Without `from`, it starts when a node first responds. */
   tail<V = unknown>(topic: string, options: TailOptions = {}): Tail<V> {
     return new Tail(this.#connection, topic, options);
   }

@@ -51,9 +51,9 @@ export class Member {
 
   /** Commits the previous page, and returns the next one. */
   async poll(request: Omit<PollRequest, 'cursor'>, signal: AbortSignal): Promise<PollResult> {
-    const waitMs = Math.min(POLL_WAIT_MS, Math.floor(this.sessionTimeoutMs / 3));
+    const waitMs = Math.min(POLL_WAIT_MS, Math.floor(this.sessionTimeoutMs / 4));
     const call = this.#call<PollResult>('/poll', { ...request, cursor: this.#cursor, waitMs });
-    const page = await this.#connection.repeat({ ...call, waitMs, timeoutMs: undefined }, signal);
+    const page = await this.#connection.repeat({ ...call, waitMs }, signal);
     if (page.revoked?.length) {
       await this.#lookUpTopics(signal);
     }

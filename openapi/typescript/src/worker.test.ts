@@ -1,5 +1,16 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { advance, after, fakeNode, gateway, problem, type Reply, rejection, type Seen, watch } from './fakeNode.js';
+import {
+  advance,
+  after,
+  fakeNode,
+  gateway,
+  never,
+  problem,
+  type Reply,
+  rejection,
+  type Seen,
+  watch,
+} from './fakeNode.js';
 import type { Job } from './index.js';
 import type { Acknowledgement } from './schemas.js';
 
@@ -126,4 +137,26 @@ test.each([
   await advance(31_000);
   expect([done.isSettled, vi.getTimerCount()]).toEqual([true, 0]);
   expect(done.error).toMatchObject(status === 403 ? { status } : { retriable: true });
+});
+
+test.each([
+  ['a page with 403', () => gateway(403)],
+  ['a page with 400', () => gateway(400)],
+  ['a long Retry-After', () => new Response('', { status: 503, headers: { 'Retry-After': '30' } })],
+])('a long job keeps its lock although a gateway responds with %s', async (_, page) => {
+  const pages = [page()];
+  const { jofka, outcomes } = fakeQueue(['long'], ({ action }) =>
+    action === 'acknowledge' ? pages.shift() : undefined,
+  );
+  jofka.worker({ queue: 'q' }, () => after(35_000));
+  await advance(40_000);
+  expect(outcomes()).toEqual([{ receipt: 'long' }]);
+});
+
+test('an outcome whose receive hangs is sent again within its lock', async () => {
+  const hangs = [never()];
+  const { jofka, outcomes } = fakeQueue(['a'], ({ body }) => (body.acks.length > 0 ? hangs.shift() : undefined));
+  jofka.worker({ queue: 'q' }, () => after(6000));
+  await advance(20_000);
+  expect(outcomes()).toEqual([{ receipt: 'a' }]);
 });

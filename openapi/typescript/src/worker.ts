@@ -75,7 +75,7 @@ export class Worker<V = unknown> {
       closeTimeoutMs: inRange('closeTimeoutMs', options.closeTimeoutMs ?? 30_000, 1),
     };
     this.#path = `/queues/${segment(options.queue)}`;
-    this.#acks = new Acknowledgements(connection, this.#path, Math.max(2000, this.#settings.lockMs / 4));
+    this.#acks = new Acknowledgements(connection, this.#path, this.#timeoutMs);
     this.done = this.#run();
   }
 
@@ -158,7 +158,19 @@ export class Worker<V = unknown> {
     const waitMs = Math.min(MAX_WAIT_MS, Math.floor(lockMs / 4));
     const maxRecords = Math.min(MAX_RECEIVE, concurrency - this.#running.size);
     const request: ReceiveRequest = { ...formatsOf(this.#formats), acks, maxRecords, waitMs, lockMs };
-    return { method: 'POST', path: `${this.#path}/receive`, body: JSON.stringify(request), expects: 'records', waitMs };
+    return {
+      method: 'POST',
+      path: `${this.#path}/receive`,
+      body: JSON.stringify(request),
+      expects: 'records',
+      waitMs,
+      timeoutMs: this.#timeoutMs,
+    };
+  }
+
+  /** Leaves time for another attempt to send an outcome within its lock. */
+  get #timeoutMs(): number {
+    return Math.max(2000, this.#settings.lockMs / 4);
   }
 
   async #runJob(record: ReceivedRecord, lock: Lock): Promise<void> {

@@ -3,6 +3,7 @@ package io.jofka.sdk;
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.consume.PartitionName;
+import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.CloseActions;
 import io.jofka.sdk.listen.Dispatcher;
@@ -154,8 +155,9 @@ final class GroupListener<K, V> implements Listener {
                     : records.stream()
                             .filter(record -> !record.partition().topic().equals(deadLetters.topic()))
                             .toList();
-        } catch (ProblemException e) {
-            if (!e.is(Fault.UNAUTHENTICATED) && context.nodes().outage().isEmpty()) {
+        } catch (JofkaException e) {
+            if (!(e instanceof ProblemException problem && problem.is(Fault.UNAUTHENTICATED))
+                    && context.nodes().outage().isEmpty()) {
                 throw e;
             }
 
@@ -254,6 +256,7 @@ final class GroupListener<K, V> implements Listener {
                 ? context.nodes()
                         .outage()
                         .or(topics::problem)
+                        .or(consumer.fetcher()::problem)
                         .or(() -> blocked.values().stream().findAny())
                 : Optional.of(completion.reason());
     }

@@ -72,6 +72,7 @@ public final class Fetcher implements AutoCloseable {
     private final FetchBuffer buffer;
 
     private final Map<FetchLane, Integer> running = new HashMap<>();
+    private Optional<String> lastingFailure = Optional.empty();
     private boolean isFailing;
     private long failingSinceNanos;
     private boolean isWokenUp;
@@ -315,9 +316,15 @@ public final class Fetcher implements AutoCloseable {
     private void noteResult(@Nullable String failure) {
         failingSinceNanos = isFailing ? failingSinceNanos : System.nanoTime();
         isFailing = failure != null;
-        if (isFailing && !isClosed && System.nanoTime() - failingSinceNanos > WARN_AFTER_NANOS) {
-            warnings.warn("Cannot fetch records; retrying. " + failure);
-        }
+        boolean lasts = isFailing && !isClosed && System.nanoTime() - failingSinceNanos > WARN_AFTER_NANOS;
+        lastingFailure = lasts ? Optional.of("Cannot fetch records; retrying. " + failure) : Optional.empty();
+        lastingFailure.ifPresent(warnings::warn);
+    }
+
+    /** Why all fetches have failed for a while. */
+    public Optional<String> problem() {
+        return withBuffer(
+                buffer -> lastingFailure.filter(any -> !buffer.partitions().isEmpty()));
     }
 
     /** If the whole request was denied, so is each of its parts. */

@@ -98,12 +98,12 @@ public final class HttpResponse {
                 || (!sent.code().isEmpty() && sent.type().startsWith("/problems/"));
     }
 
-    /** Whether this is an error that no node has sent. */
+    /** Whether this is an error or a web page that no node has sent. */
     boolean isOfGateway() {
-        return !isOk()
-                && header(ClusterAddresses.IDENTITY).isEmpty()
-                && !isOfNode(sentProblem())
-                && ofRegistry().isEmpty();
+        return header(ClusterAddresses.IDENTITY).isEmpty()
+                && (isOk()
+                        ? header("Content-Type").orElse("").startsWith("text/html")
+                        : !isOfNode(sentProblem()) && ofRegistry().isEmpty());
     }
 
     /** A schema registry has errors of its own. Those about subjects and schemas keep their numbers. */

@@ -149,7 +149,7 @@ public final class Nodes implements AutoCloseable {
             outage = "The login is rejected. " + response.problem().detail();
         } else if (response.status() != 429) {
             outage = response.status() != 413 && response.isOfGateway()
-                    ? response.problem().detail()
+                    ? "A gateway responds with status " + response.status() + " instead of a node."
                     : null;
         }
     }

@@ -34,6 +34,9 @@ public final class SocketTransport implements Transport {
     /** A request that has this header gets no credentials of the client. */
     private static final String AUTHORIZATION = "Authorization";
 
+    /** With these, a gateway has not forwarded the request. */
+    private static final Set<Integer> NO_ROUTE = Set.of(400, 403, 404);
+
     private final Dialer dialer;
     private final SocketTimeouts timeouts;
     private final Logins logins;
@@ -178,14 +181,14 @@ public final class SocketTransport implements Transport {
     }
 
     /** At first, a gateway without a route means a wrong address. Later it is an outage, as when a tunnel is offline. */
-    private HttpResponse response(Connection.Head head, byte[] body, String caller) throws NotSent {
+    private HttpResponse response(Connection.Head head, byte[] body, String caller) throws IOException {
         HttpResponse response = new HttpResponse(head.status(), head::header, body);
-        if (!hasReachedNode && response.isOk()) {
+        boolean isOfGateway = response.isOfGateway();
+        if (!hasReachedNode && !isOfGateway && response.isOk()) {
             hasReachedNode = true;
-        } else if (hasReachedNode
-                && (head.status() / 100 == 3 || head.status() == 403 || head.status() == 404)
-                && response.isOfGateway()) {
-            throw new NotSent("a gateway has responded with status " + head.status() + " instead of a node");
+        } else if (hasReachedNode && isOfGateway && (head.status() < 400 || NO_ROUTE.contains(head.status()))) {
+            String why = "a gateway has responded with status " + head.status() + " instead of a node";
+            throw response.isOk() ? new IOException(why) : new NotSent(why);
         }
         return logins.onResponse(caller, response);
     }

@@ -142,6 +142,7 @@ class SocketTransportTest {
         assertThat(get(noRoute).isOfGateway(), is(true));
         get(SMALL);
         assertThrows(NotSent.class, () -> get(noRoute));
+        assertThrows(IOException.class, () -> get(SMALL.replace("OK", "OK\r\nContent-Type: text/html")));
         assertThat(get(noRoute.replace("Found", "Found\r\nJofka-Node: c/1")).status(), is(404));
     }
 
