@@ -119,7 +119,8 @@ record JobRunner<K, V>(
                 }
                 return;
             } catch (JofkaException | IllegalStateException failure) {
-                boolean isTransient = failure instanceof JofkaException request && request.isTransient();
+                boolean isTransient = failure instanceof JofkaException request
+                        && (request.isTransient() || calls.nodes().outage().isPresent());
                 if (!isTransient || isClosing.getAsBoolean() || !retries.pause()) {
                     LOG.log(
                             Level.WARNING,

@@ -35,7 +35,7 @@ public final class SocketTransport implements Transport {
     private static final String AUTHORIZATION = "Authorization";
 
     /** With these, a gateway has not forwarded the request. */
-    private static final Set<Integer> NO_ROUTE = Set.of(400, 403, 404);
+    private static final Set<Integer> NO_ROUTE = Set.of(403, 404);
 
     private final Dialer dialer;
     private final SocketTimeouts timeouts;
