@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class ClearOut extends Action {
     public void run(World world, Step step) {
         Site site = world.site();
         site.settle();
+        List<Path> unfinished = unfinishedUploads(site.store());
         world.clients(RestMember.class).forEach(RestMember::leave);
         world.clients(TransactionOwner.class).forEach(owner -> owner.end(false));
         site.repeatUntil(
@@ -46,6 +49,8 @@ final class ClearOut extends Action {
         world.clients(DailySchedule.class).forEach(DailySchedule::delete);
         world.clients(TypedProducers.class).forEach(TypedProducers::delete);
         world.model().topics().forEach(topic -> Actions.run(world, "delete-topic topic=" + topic.name()));
+        // what a killed node has left goes with the next upload, once it is old by the clock of the file server
+        unfinished.forEach(ClearOut::makeOld);
         // a backup stays until a later one is older than jofka.backup.keep
         Actions.run(world, "backup by=request");
         Actions.run(world, "pass time=365d");
@@ -62,6 +67,27 @@ final class ClearOut extends Action {
         site.members()
                 .forEach(node ->
                         awaitNearlyEmpty(site, site.cluster().options(node).data(), MAX_BYTES_OF_A_NODE));
+    }
+
+    private static List<Path> unfinishedUploads(Path store) {
+        try (Stream<Path> files = Files.list(store.resolve(".uploads"))) {
+            return files.toList();
+        } catch (NoSuchFileException withoutUploads) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** That clock does not jump with the calendar of the nodes. */
+    private static void makeOld(Path file) {
+        try {
+            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        } catch (NoSuchFileException finished) {
+            // its upload was still running
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void awaitNearlyEmpty(Site site, Path folder, long maxBytes) {
