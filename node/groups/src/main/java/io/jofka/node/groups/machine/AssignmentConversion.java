@@ -47,6 +47,15 @@ final class AssignmentConversion {
             had.put(member.id(), assignment.get().partitions().minus(taken));
             taken = taken.plus(assignment.get().partitions());
         }
+        // a cooperative member may still read what the last assignment has taken from it and given to nobody yet
+        for (GroupMember member : group.members()) {
+            PartitionSet kept = ClassicMemberDecisions.subscription(member.metadata(), step.topics)
+                    .map(Subscription::owned)
+                    .orElse(PartitionSet.NONE)
+                    .minus(taken);
+            had.merge(member.id(), kept, PartitionSet::plus);
+            taken = taken.plus(kept);
+        }
         ClassicRebalance.rejectWaitingRequests(step, group, "The coordinator now assigns the partitions: rejoin");
         group.joinDeadlineMs = MemberTimers.NEVER;
         group.initialDelayLimitMs = MemberTimers.NEVER;
