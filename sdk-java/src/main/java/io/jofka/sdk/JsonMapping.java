@@ -40,6 +40,9 @@ final class JsonMapping<T> implements Serde<T> {
      */
     private record Options(boolean isDefaultMapper, boolean zeroesAbsent, int schemaVersion) {}
 
+    /** Shows how a mapper names fields. */
+    public record Probe(int twoWords) {}
+
     @SuppressWarnings("unchecked")
     private JsonMapping(Object mapper, Type type, Options options) {
         if (!(type instanceof Class || type instanceof ParameterizedType)) {
@@ -152,7 +155,10 @@ final class JsonMapping<T> implements Serde<T> {
         return fields.computeIfAbsent(
                 isWriting,
                 same -> new ClassFields(
-                        isJsonb() ? JsonbModel.of(mapper, type) : JacksonModel.of(mapper, type, isWriting), rawType()));
+                        isJsonb()
+                                ? JsonbModel.of(mapper, type, new Probe(1))
+                                : JacksonModel.of(mapper, type, isWriting),
+                        rawType()));
     }
 
     /**

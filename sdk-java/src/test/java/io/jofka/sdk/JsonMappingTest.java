@@ -17,7 +17,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.jofka.sdk.mapping.Calls;
-import io.jofka.sdk.mapping.JsonbModel;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.io.IOException;
@@ -171,7 +170,7 @@ public class JsonMappingTest {
     @ParameterizedTest
     @ValueSource(strings = {"5000000000", "2.5", "1e30"})
     void jsonbTruncatesNoNumber(String number) {
-        Serde<JsonbModel.Probe> serde = typed(Serde.json(JsonbBuilder.create(), JsonbModel.Probe.class));
+        Serde<JsonMapping.Probe> serde = typed(Serde.json(JsonbBuilder.create(), JsonMapping.Probe.class));
         var failure = assertThrows(
                 IllegalArgumentException.class, () -> readAndWrite(serde, "{\"twoWords\":" + number + "}"));
         assertThat(failure.getMessage(), containsString("'twoWords' cannot hold"));

@@ -55,11 +55,11 @@ public final class ClassFields {
         }
         enclosing.put(bean.type(), prefix);
         List<Mapped> subtypes = bean.subtypes().get();
-        boolean isOpen = bean.isOpen() || !subtypes.isEmpty();
+        boolean isOpen = bean.shape() != Mapped.Shape.EXACT || !subtypes.isEmpty();
         bean.properties().get().forEach(property -> addProperty(property, prefix, isOptional || isOpen));
         subtypes.forEach(subtype -> add(subtype, prefix, true));
         enclosing.remove(bean.type());
-        return isOpen ? Mapped.ANY.name() : "object";
+        return bean.shape() == Mapped.Shape.WRAPPED ? "any-wrapped" : isOpen ? Mapped.ANY.name() : "object";
     }
 
     private void addProperty(Mapped.Property property, String prefix, boolean isOptional) {
@@ -83,6 +83,6 @@ public final class ClassFields {
         if (!isOptional) {
             values.addMember(prefix, property.name());
         }
-        types.put(path, isOptional ? "optional" : isPrimitive ? type : type + "?");
+        types.put(path, isOptional ? "optional" : isPrimitive || property.omitsEmpty() ? type : type + "?");
     }
 }

@@ -70,7 +70,7 @@ public final class JacksonModel {
                     : test(type, "isMapLikeType") ? new Mapped.Entries(content) : new Mapped.Items(content);
         }
         return ApplicationClasses.isOwn(raw) && Modifier.isAbstract(raw.getModifiers())
-                ? new Mapped.Bean(type, true, List::of, () -> subtypes(type, raw))
+                ? new Mapped.Bean(type, shape(type, true), List::of, () -> subtypes(type, raw))
                 : Mapped.Scalar.of(raw);
     }
 
@@ -87,7 +87,34 @@ public final class JacksonModel {
                 ? is(member, "AnyGetterWriter|UnwrappingBeanPropertyWriter")
                 : test(member, "isIgnorable") || test(member, "isInjectionOnly"));
         return new Mapped.Bean(
-                type, isOpen, () -> members.stream().map(this::property).toList(), () -> subtypes(type, raw));
+                type,
+                shape(type, isOpen),
+                () -> members.stream().map(member -> property(member, type)).toList(),
+                () -> subtypes(type, raw));
+    }
+
+    private Mapped.Shape shape(Object type, boolean isOpen) {
+        boolean isWrapped = isWriting
+                && optional(context, "findTypeSerializer", type)
+                        .filter(ids -> call(ids, "getTypeInclusion").toString().equals("WRAPPER_OBJECT"))
+                        .isPresent();
+        return isWrapped ? Mapped.Shape.WRAPPED : isOpen ? Mapped.Shape.OPEN : Mapped.Shape.EXACT;
+    }
+
+    /** By the settings of the mapper, or an annotation of the property or of its class. */
+    private boolean omitsEmpty(Object property, Object owner) {
+        Object annotations = call(config, "getAnnotationIntrospector");
+        Object ofClass = isVersion2
+                ? call(annotations, "findPropertyInclusion", annotated(owner))
+                : call(annotations, "findPropertyInclusion", config, annotated(owner));
+        return Stream.of(ofClass, call(property, "findPropertyInclusion", config, call(owner, "getRawClass")))
+                .anyMatch(rule -> call(rule, "getValueInclusion").toString().matches("NON_EMPTY|NON_DEFAULT|CUSTOM"));
+    }
+
+    private Object annotated(Object type) {
+        return isVersion2
+                ? call(call(config, "introspectClassAnnotations", type), "getClassInfo")
+                : call(context, "introspectClassAnnotations", type);
     }
 
     /** Other classes are created from one value, such as a string. */
@@ -96,7 +123,7 @@ public final class JacksonModel {
                 && (test(creators, "canCreateFromObjectWith") || test(creators, "canCreateUsingDefault"));
     }
 
-    private Mapped.Property property(Object property) {
+    private Mapped.Property property(Object property, Object owner) {
         Object type = call(property, "getType");
         Optional<Object> codec = optional(property, isWriting ? "getSerializer" : "getValueDeserializer");
         Class<?> declared = (Class<?>) call(type, "getRawClass");
@@ -115,7 +142,8 @@ public final class JacksonModel {
                                 .toList(),
                 readsNull && declared.isPrimitive() ? Object.class : declared,
                 isCustomTime ? Mapped.Scalar.of(declared) : value,
-                isCustomTime || test(format, "hasShape") || test(format, "hasPattern"));
+                isCustomTime || test(format, "hasShape") || test(format, "hasPattern"),
+                isWriting && omitsEmpty(property, owner));
     }
 
     private Mapped symbols(Class<?> type) {
@@ -130,11 +158,8 @@ public final class JacksonModel {
     }
 
     private List<Mapped> subtypes(Object type, Class<?> raw) {
-        Object annotated = isVersion2
-                ? call(call(config, "introspectClassAnnotations", type), "getClassInfo")
-                : call(context, "introspectClassAnnotations", type);
         Collection<?> named = (Collection<?>)
-                call(call(config, "getSubtypeResolver"), "collectAndResolveSubtypesByClass", config, annotated);
+                call(call(config, "getSubtypeResolver"), "collectAndResolveSubtypesByClass", config, annotated(type));
         return Stream.<Class<?>>concat(
                         named.stream().map(subtype -> (Class<?>) call(subtype, "getType")),
                         Stream.ofNullable(raw.getPermittedSubclasses()).flatMap(Arrays::stream))

@@ -20,23 +20,24 @@ import java.util.stream.Stream;
 public final class JsonbModel {
     private final FieldNaming naming;
 
-    /** Shows how a mapper names fields. */
-    public record Probe(int twoWords) {}
-
     private JsonbModel(FieldNaming naming) {
         this.naming = naming;
     }
 
-    /** With an unknown way of naming, the members are unknown too, and records are read as they were written. */
-    public static Mapped of(Object jsonb, Type type) {
-        return FieldNaming.ofProbe(probe(jsonb))
+    /**
+     * With an unknown way of naming, the members are unknown too, and records are read as they were written.
+     *
+     * @param probe an object whose only member is {@code twoWords}
+     */
+    public static Mapped of(Object jsonb, Type type, Object probe) {
+        return FieldNaming.ofProbe(json(jsonb, probe))
                 .map(naming -> new JsonbModel(naming).describe(type, Map.of()))
                 .orElse(Mapped.ANY);
     }
 
-    private static String probe(Object jsonb) {
+    private static String json(Object jsonb, Object probe) {
         try {
-            return (String) Calls.call(jsonb, "toJson", new Probe(1));
+            return (String) Calls.call(jsonb, "toJson", probe);
         } catch (RuntimeException withoutRecords) {
             return "twoWords";
         }
@@ -84,7 +85,7 @@ public final class JsonbModel {
         }
         return new Mapped.Bean(
                 type,
-                Modifier.isAbstract(raw.getModifiers()),
+                Modifier.isAbstract(raw.getModifiers()) ? Mapped.Shape.OPEN : Mapped.Shape.EXACT,
                 () -> properties(raw, arguments),
                 () -> Stream.ofNullable(raw.getPermittedSubclasses())
                         .flatMap(Arrays::stream)
@@ -139,7 +140,8 @@ public final class JsonbModel {
                 isCustom(places)
                         ? Mapped.ANY
                         : describe(getter.map(Method::getGenericReturnType).orElse(field.getGenericType()), arguments),
-                has(places, "JsonbDateFormat")));
+                has(places, "JsonbDateFormat"),
+                false));
     }
 
     private static boolean isCustom(List<AnnotatedElement> places) {

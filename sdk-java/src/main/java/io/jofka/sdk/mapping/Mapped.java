@@ -51,16 +51,26 @@ public sealed interface Mapped {
      * A JSON object with known members.
      *
      * @param type equal for equal types, with their type arguments
-     * @param isOpen whether the JSON may have other members, as that of a subclass has
      */
-    record Bean(Object type, boolean isOpen, Supplier<List<Property>> properties, Supplier<List<Mapped>> subtypes)
+    record Bean(Object type, Shape shape, Supplier<List<Property>> properties, Supplier<List<Mapped>> subtypes)
             implements Mapped {}
+
+    /** How the JSON of a bean relates to its properties. */
+    enum Shape {
+        EXACT,
+        /** It may have other members, as that of a subclass has. */
+        OPEN,
+        /** It is inside an object whose only member names the subclass. */
+        WRAPPED
+    }
 
     /**
      * @param declared the class of the property, or {@code Object} for a primitive for which the mapper has a way to read null
      * @param hasFormat whether an annotation says how it is written
+     * @param omitsEmpty whether the mapper leaves it out also if it is empty, so that its absence does not mean null
      */
-    record Property(String name, List<String> aliases, Class<?> declared, Mapped value, boolean hasFormat) {
+    record Property(
+            String name, List<String> aliases, Class<?> declared, Mapped value, boolean hasFormat, boolean omitsEmpty) {
         /** Whether a time may be an integer. */
         boolean hasUnit() {
             return hasFormat || declared == Year.class;

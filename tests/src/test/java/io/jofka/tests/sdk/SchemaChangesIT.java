@@ -12,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.jofka.sdk.Listener;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.ProblemException;
@@ -356,6 +357,39 @@ public class SchemaChangesIT extends TypedTopicFixture {
                 assertThrows(CompletionException.class, () -> send(Terse.class, new Terse(0, true)))
                         .getMessage(),
                 containsString("has left out 'qty'"));
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Quote(String currency, String note) {}
+
+    @Test
+    void anEmptyTextThatTheMapperLeavesOutIsNotAnotherDefault() {
+        avro("{'name':'currency','type':'string','default':'EUR'},{'name':'note','type':'string','default':''}");
+
+        assertThat(read(Quote.class, send(Quote.class, new Quote("USD", ""))), is(new Quote("USD", "")));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Quote.class, new Quote("", "a")))
+                        .getMessage(),
+                containsString("has left out 'currency'"));
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
+    public sealed interface Means {}
+
+    @JsonTypeName("Cash")
+    public record Cash(String number) implements Means {}
+
+    public record Purchase(Means means) {}
+
+    @Test
+    void aClassThatCouldNotReadItsRecordDoesNotWriteIt() {
+        avro(
+                "{'name':'means','type':['null',{'type':'record','name':'Cash','fields':[{'name':'number','type':'string'}]}]}");
+
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Purchase.class, new Purchase(new Cash("1"))))
+                        .getMessage(),
+                containsString("means as a union of several records"));
     }
 
     @Test

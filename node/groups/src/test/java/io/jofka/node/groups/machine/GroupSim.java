@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GroupSim {
     /** Seeds that once found a bug. */
     private static final long[] FOUND = {
-        10, 42, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801, 5_546_467, 3_876_473_985L
+        10, 42, 4_132, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801, 5_546_467, 3_876_473_985L
     };
 
     private static final long[] FOUND_WITH_STREAMS = {140_920_336, 2_748_750_236L, 2_748_750_515L};

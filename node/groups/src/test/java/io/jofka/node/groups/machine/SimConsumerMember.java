@@ -26,6 +26,8 @@ final class SimConsumerMember extends SimMember {
     private boolean reportsNext;
 
     private boolean isNewTarget;
+    /** Whether a heartbeat that names its partitions has no response yet. */
+    private boolean isReporting;
 
     SimConsumerMember(
             GroupWorld world,
@@ -68,8 +70,10 @@ final class SimConsumerMember extends SimMember {
                 reportsOwned ? Optional.of(owned) : Optional.empty(),
                 moving ? 0 : waitMs,
                 client());
+        isReporting = reportsOwned;
         send(request, waitMs + TIMEOUT_MS, outcome -> {
             if (thisIncarnation == incarnation) {
+                isReporting = false;
                 received(outcome, reportsOwned ? owned : reported);
             }
         });
@@ -130,13 +134,19 @@ final class SimConsumerMember extends SimMember {
         reportsNext |= !moving && isNewTarget;
         isNewTarget = false;
         if (known.size() < target.size()) {
-            int thisIncarnation = incarnation;
-            after(200, () -> {
-                if (thisIncarnation == incarnation) {
-                    take();
-                }
-            });
+            takeLater(incarnation);
         }
+    }
+
+    /** The protocol lets the coordinator give away what a member reports not to own, so it takes nothing before the response. */
+    private void takeLater(int thisIncarnation) {
+        after(200, () -> {
+            if (thisIncarnation == incarnation && isReporting) {
+                takeLater(thisIncarnation);
+            } else if (thisIncarnation == incarnation) {
+                take();
+            }
+        });
     }
 
     /** Gives up partitions, which takes a while, then opens new ones and reports the result immediately. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class CsvRecords implements FileRecords {
     private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+\\d\\d");
 
+    private static final Pattern TOTALS = Pattern.compile(
+            "(?iu)\\s*((grand |sub-?)?totale?s?|sum|summe|gesamt(summe|ergebnis)?|total général|total general)\\s*:?\\s*");
+
     private final CsvTable table;
     private final FileOptions options;
     private final CellReader reader;
@@ -64,6 +67,10 @@ final class CsvRecords implements FileRecords {
         List<String> cells = table.nextRow();
         if (cells == null || isDump) {
             return cells == null ? null : CsvDump.read(cells);
+        }
+        if (cells.stream().filter(cell -> !cell.isBlank()).limit(1).anyMatch(TOTALS.asMatchPredicate())) {
+            notes.accept(
+                    "A row begins with a word such as Total. It is stored like the others; remove it if it only adds them up.");
         }
         out.length(0);
         out.raw('{');

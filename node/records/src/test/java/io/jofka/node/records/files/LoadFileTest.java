@@ -95,6 +95,14 @@ class LoadFileTest {
     }
 
     @Test
+    void aRowOfTotalsIsStoredWithANote() {
+        assertThat(read(utf8("item,qty\ntotal recall,1\nb,2"), "format=csv"), hasSize(2));
+        assertThat(notes, hasSize(0));
+        assertThat(read(utf8("item,qty\na,1\nb,2\nTotal,3"), "format=csv"), hasSize(3));
+        assertThat(notes, contains(containsString("such as Total")));
+    }
+
+    @Test
     void linesWithKeysHaveNeitherBlankLinesNorMarks() {
         assertThat(read(utf8("k\tv\tw\n\n \n\uFEFF\n\uFEFFo\tp"), "keySeparator=%5Ct"), contains("k=v\tw", "o=p"));
         assertThat(read(utf8("a;{\"b\":1}\n\"a\";\"b\"\nc;\"d\""), "keySeparator=%3B"), hasSize(3));

@@ -4,24 +4,17 @@ import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.rest.data.schema.Columns;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the fields of a record. */
 final class AvroFields {
-    private static final Set<Schema.Type> PRIMITIVES = Set.of(
-            Schema.Type.NULL,
-            Schema.Type.BOOLEAN,
-            Schema.Type.INT,
-            Schema.Type.LONG,
-            Schema.Type.FLOAT,
-            Schema.Type.DOUBLE);
 
     private final SchemaFields fields = new SchemaFields();
     private final List<AvroType> enclosing = new ArrayList<>();
@@ -39,8 +32,7 @@ final class AvroFields {
             String path = prefix + record.names.get(i);
             Schema.Field declared = record.schema.getFields().get(i);
             declared.aliases().forEach(alias -> fields.formerNames().put(prefix + alias, path));
-            if (field.branches().stream().allMatch(branch -> PRIMITIVES.contains(branch.kind))
-                    && isNonZero(declared.defaultVal())) {
+            if (isNonZero(declared.defaultVal())) {
                 fields.nonZeroDefaults().add(path);
             }
             boolean isNullable = field.branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL);
@@ -50,7 +42,15 @@ final class AvroFields {
     }
 
     private static boolean isNonZero(@Nullable Object value) {
-        return Boolean.TRUE.equals(value) || (value instanceof Number number && number.doubleValue() != 0);
+        return switch (value) {
+            case Boolean truth -> truth;
+            case Number number -> number.doubleValue() != 0;
+            case CharSequence text -> !text.isEmpty();
+            case byte[] bytes -> bytes.length > 0;
+            case Collection<?> items -> !items.isEmpty();
+            case Map<?, ?> entries -> !entries.isEmpty();
+            case null, default -> false;
+        };
     }
 
     private String type(AvroType type, String path) {

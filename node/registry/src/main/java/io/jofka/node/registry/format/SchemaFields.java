@@ -32,7 +32,7 @@ public final class SchemaFields {
     private final Map<String, String> unsetSymbols = new HashMap<>();
     private final Set<String> nonZeroDefaults = new HashSet<>();
 
-    /** The paths of Avro fields whose default is true, or a number other than 0. */
+    /** The paths of Avro fields whose default is not null, false, 0 or empty. */
     public Set<String> nonZeroDefaults() {
         return nonZeroDefaults;
     }

@@ -54,8 +54,8 @@ final class ClassForms {
         fields.types()
                 .forEach((path, type) -> schema.property(path, mapDepths)
                         .flatMap(ParsedSchema.Property::defaultJson)
-                        .filter(json -> !json.matches("null|false|-?0(\\.0*)?"))
-                        .ifPresent(_ -> requirePrimitive(path, type, absent, checks)));
+                        .filter(json -> !json.matches("null|false|-?0(\\.0*)?|\"\"|\\[]|\\{}"))
+                        .ifPresent(_ -> requireWritten(path, type, absent, checks)));
         return new FieldRules(absent, checks, omitsForbidden ? omitsNull : FieldRules.KEEPS_NULLS, mapDepths);
     }
 
@@ -99,7 +99,7 @@ final class ClassForms {
                 });
             }
             if (target.fields().nonZeroDefaults().contains(path)) {
-                requirePrimitive(path, ofClass, nulls, checks);
+                requireWritten(path, ofClass, nulls, checks);
             }
         });
         return new FieldRules(
@@ -107,10 +107,12 @@ final class ClassForms {
                 .withCopies(copies);
     }
 
-    /** A mapper may leave out 0 and false, and the default would then take their place. */
-    private static void requirePrimitive(
+    /** A mapper may leave out 0, false and empty values, and the default would then take their place. */
+    private static void requireWritten(
             String path, String ofClass, Map<String, String> absent, Map<String, Consumer<String>> checks) {
-        if (ofClass.matches("boolean|byte|short|int|long|float|double")) {
+        if (!ofClass.endsWith(SchemaFields.NULLABLE)
+                && !ofClass.equals(FieldMatch.OPTIONAL)
+                && !ofClass.equals(SchemaFields.ANY)) {
             absent.put(path, "null");
             checks.merge(
                     path,
@@ -118,7 +120,7 @@ final class ClassForms {
                         if (json.equals("null")) {
                             throw new InvalidValue(
                                     "The mapper has left out '" + Parameters.abbreviate(path)
-                                            + "', whose default in the schema is not 0 or false. Have it write the field; in Jackson, remove NON_DEFAULT.");
+                                            + "', whose default in the schema is not 0, false or empty. Have it write the field; in Jackson, remove NON_DEFAULT or NON_EMPTY.");
                         }
                     },
                     Consumer::andThen);

@@ -18,6 +18,9 @@ record FieldMatch(List<String> missing, int incompatibleFields, int otherTypes, 
     /** The type of a field that only some subclasses have. */
     static final String OPTIONAL = "optional";
 
+    /** The type of subclasses that are written inside an object whose only member names them, as the branches of a union are. */
+    private static final String WRAPPED = "any-wrapped";
+
     private static final String ENUM = "enum=";
     private static final Set<String> INTEGERS = Set.of("int", "long", "short", "byte");
     private static final Set<String> FRACTIONS = Set.of("float", "double", "decimal");
@@ -34,6 +37,13 @@ record FieldMatch(List<String> missing, int incompatibleFields, int otherTypes, 
                     && field.getValue().startsWith(SchemaFields.OBJECT)) {
                 // the JSON names the branch, so none of the fields of the class would be filled
                 missing.add(path + " as one record; it is a union");
+            } else if (declared != null
+                    && declared.startsWith(SchemaFields.OBJECT)
+                    && field.getValue().startsWith(WRAPPED)
+                    && ofClass.keySet().stream()
+                            .anyMatch(below -> below.startsWith(path + ".") && schema.containsKey(below))) {
+                // the JSON of one record names no branch, so the class could not read it
+                missing.add(path + " as a union of several records; it is one record");
             } else if (declared != null && differs(declared, field.getValue())) {
                 otherTypes++;
                 incompatibleFields += isAssignable(notNull(field.getValue()), notNull(declared)) ? 0 : 1;
