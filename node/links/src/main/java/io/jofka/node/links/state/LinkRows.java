@@ -67,8 +67,23 @@ public final class LinkRows {
                 .isPresent();
     }
 
+    /** The topics whose clients have moved to this cluster. Rehearsals and deleted topics do not count. */
+    public static List<String> promoted(ClusterImage image, String link) {
+        return topics(image, link).entrySet().stream()
+                .filter(row -> row.getValue().getState() == LinkedTopicRow.State.PROMOTED
+                        && !row.getValue().getIsRehearsal()
+                        && image.topic(UUID.fromString(row.getValue().getTopicId())).isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     public static boolean hasPromoted(ClusterImage image, String link) {
-        return topics(image, link).values().stream().anyMatch(row -> row.getState() == LinkedTopicRow.State.PROMOTED);
+        return !promoted(image, link).isEmpty();
+    }
+
+    /** Whether all changes of the source follow. Once a migration has promoted topics, clearing out the source must change nothing here. */
+    public static boolean mirrors(ClusterImage image, LinkRow link) {
+        return link.getIsStandby() || !hasPromoted(image, link.getName());
     }
 
     public static ProgressRow progress(ClusterImage image, String link) {
