@@ -1547,7 +1547,7 @@ paths:
       x-right: alter cluster
       tags: [Links]
       summary: Delete copies and copy them again
-      description: "The records of the copies and the offsets of groups in them are deleted. The source must have the topics."
+      description: "The records of the copies and the offsets of groups in them are deleted. The source must have the topics. It also ends a rehearsal."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkReset'}}}}
       responses:
         '200': {description: The link, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
@@ -4657,7 +4657,7 @@ components:
       required: [name, topics]
       properties:
         name: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,62}$', minLength: 1, maxLength: 63, description: "Also names the file with the connection to the source"}
-        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Names that begin with two underscores are never copied"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. A name that begins with two underscores needs a pattern that begins so"}
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied. Default: all"}
         registry: {type: boolean, description: "Copy all schemas of the registry that the file names in schema.registry.url"}
         acls: {type: boolean, description: "Copy all ACLs of the source"}
@@ -4665,6 +4665,9 @@ components:
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "What each broker may copy. By default, or with 0, there is no limit"}
         replicationFactor: {type: integer, format: int32, minimum: 1, maximum: 127, description: "Of new copies"}
         configs: {$ref: '#/components/schemas/StringValues'}
+        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
+        discard: {type: boolean, description: "With adopt: delete the topics here that have records which the source lacks, and copy them again"}
       example: {name: old, topics: [orders, "pay-*"]}
     LinkPatch:
       type: object
@@ -4675,7 +4678,19 @@ components:
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied"}
         registry: {type: boolean, description: "Whether schemas are copied"}
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "0 removes the limit"}
+        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
       example: {paused: true}
+    Finding:
+      type: object
+      description: Something that a comparison of two clusters has found
+      required: [severity, code, subject, message, remedy]
+      properties:
+        severity: {type: string, description: "error if it keeps something from being copied or promoted, otherwise note"}
+        code: {type: string, description: "The kind of finding, such as group-has-members"}
+        subject: {type: string, description: "The name of what it is about. Empty if it is about several things"}
+        message: {type: string}
+        remedy: {type: string, description: "What to do. Empty if there is nothing to do"}
     LinkInfo:
       type: object
       description: A link and the state of its topics
@@ -4687,6 +4702,9 @@ components:
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
         errors: {type: array, items: {type: string}, description: "What keeps the link from copying now"}
         notes: {type: array, items: {type: string}, description: "What the link does not carry, or what will behave differently"}
+        finished: {type: boolean, description: "Whether a promotion has left no copy, so that the link only watches its source"}
+        changes: {type: array, items: {type: string}, description: "What its creation changes, or would change"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The errors and notes, with their codes"}
     LinkList:
       type: object
       description: The links of a cluster, by name
@@ -4699,11 +4717,12 @@ components:
       required: [name, state, partitions]
       properties:
         name: {type: string}
-        state: {type: string, description: "planned, skipped, following or promoted; stopped copies are diverged, source-gone, stale or unsupported"}
+        state: {type: string, description: "planned, skipped, following, promoted or rehearsal; stopped copies are diverged, source-gone, stale or unsupported"}
         partitions: {type: integer, format: int32}
         lag: {type: integer, format: int64, description: "Offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Missing if the source was not asked, or did not respond"}
         completeUntil: {type: string, format: date-time, description: "The copy has all that the source had at this time"}
         detail: {type: string, description: "Why the topic is skipped or stopped, or from where a promoted topic lacks records of the source"}
+        sourceOnly: {type: string, description: "After a promotion, the offsets that only the source has, such as 0:17-29,1:20-25. The parameter records of a file takes this form"}
     PromotionSpec:
       type: object
       description: Which copies become writable
@@ -4711,6 +4730,7 @@ components:
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Default: all copies of the link"}
         groups: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Moves only these groups, and leaves the topics as they are. Not with topics or acceptLoss"}
         acceptLoss: {type: boolean, description: "Do not ask the source, and abort the open transactions"}
+        rehearsal: {type: boolean, description: "Like acceptLoss, but a reset makes the topics copies again"}
       example: {topics: [orders]}
     Promotion:
       type: object
@@ -4720,12 +4740,14 @@ components:
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
         obstacles: {type: array, items: {type: string}, description: "What a promotion would wait for. Only a dry run has any"}
         notes: {type: array, items: {type: string}, description: "What does not move, or is lost"}
+        changes: {type: array, items: {type: string}, description: "What it has changed, or would change"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The obstacles and notes, with their codes"}
     LinkReset:
       type: object
       description: Which copies are deleted and copied again
       required: [topics]
       properties:
-        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Their names"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Their names. * stands for any text in the names of the topics of a rehearsal"}
       example: {topics: [orders]}
     BackupInfo:
       type: object

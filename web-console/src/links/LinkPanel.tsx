@@ -10,7 +10,13 @@ import { Pill, type Tone } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
 import { PromoteDialog } from './PromoteDialog';
 
-const tones: Record<string, Tone> = { following: 'ok', promoted: 'neutral', planned: 'candidate', skipped: 'warning' };
+const tones: Record<string, Tone> = {
+  following: 'ok',
+  promoted: 'neutral',
+  planned: 'candidate',
+  skipped: 'warning',
+  rehearsal: 'warning',
+};
 const isCopy = ({ state }: Schema['LinkedTopic']) => !['promoted', 'planned', 'skipped'].includes(state);
 
 /** Shows the listed state until the source has answered with the lag. */
@@ -31,7 +37,10 @@ export function LinkPanel({ listed }: { listed: Schema['LinkInfo'] }) {
       aside={
         <>
           {paused && <Pill tone="warning">paused</Pill>}
-          <span className="quiet">from cluster {listed.sourceClusterId}</span>
+          {listed.finished && <Pill tone="neutral">finished</Pill>}
+          <span className="quiet">
+            {listed.spec.purpose} from cluster {listed.sourceClusterId}
+          </span>
         </>
       }
       actions={

@@ -170,6 +170,7 @@ final class OptionSamples {
             Map.entry("link update", "LinkCommandsIT"),
             Map.entry("link promote", "LinkCommandsIT"),
             Map.entry("link reset", "LinkCommandsIT"),
+            Map.entry("link save", "StandbyIT"),
             Map.entry("tier adopt", "LostClusterIT"),
             Map.entry("backup verify", "StoreBackupIT"),
             Map.entry("backup list", "StoreBackupIT"),

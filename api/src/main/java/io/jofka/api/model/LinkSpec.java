@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param bytesPerSecond what each broker may copy; by default, or with 0, there is no limit
  * @param replicationFactor of new copies
  * @param configs local settings of new copies, such as durability and remote.storage.enable
+ * @param purpose migration, which is the default, or standby
+ * @param exclude topics that are left out, although they match
+ * @param discard with adopt: delete the topics here that have records which the source lacks, and copy them again
  */
 public record LinkSpec(
         String name,
@@ -26,4 +29,21 @@ public record LinkSpec(
         @Nullable Boolean adopt,
         @Nullable Long bytesPerSecond,
         @Nullable Integer replicationFactor,
-        @Nullable Map<String, String> configs) {}
+        @Nullable Map<String, String> configs,
+        @Nullable String purpose,
+        @Nullable List<String> exclude,
+        @Nullable Boolean discard) {
+    /** For a migration that leaves out nothing. */
+    public LinkSpec(
+            String name,
+            List<String> topics,
+            @Nullable List<String> groups,
+            @Nullable Boolean registry,
+            @Nullable Boolean acls,
+            @Nullable Boolean adopt,
+            @Nullable Long bytesPerSecond,
+            @Nullable Integer replicationFactor,
+            @Nullable Map<String, String> configs) {
+        this(name, topics, groups, registry, acls, adopt, bytesPerSecond, replicationFactor, configs, null, null, null);
+    }
+}

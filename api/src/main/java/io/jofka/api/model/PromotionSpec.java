@@ -9,8 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param topics * stands for any text; by default all copies of the link
  * @param groups moves only these groups, and leaves the topics as they are
  * @param acceptLoss do not ask the source, and abort the open transactions
+ * @param rehearsal like acceptLoss, but a reset makes the topics copies again
  */
 public record PromotionSpec(
         @Nullable @RejectsNull List<String> topics,
         @Nullable @RejectsNull List<String> groups,
-        @Nullable Boolean acceptLoss) {}
+        @Nullable Boolean acceptLoss,
+        @Nullable Boolean rehearsal) {
+    /** For a promotion that is no rehearsal. */
+    public PromotionSpec(@Nullable List<String> topics, @Nullable List<String> groups, @Nullable Boolean acceptLoss) {
+        this(topics, groups, acceptLoss, null);
+    }
+}

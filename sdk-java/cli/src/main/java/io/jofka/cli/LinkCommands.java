@@ -10,11 +10,21 @@ import io.jofka.api.model.LinkSpec;
 import io.jofka.api.model.LinkedTopic;
 import io.jofka.api.model.Promotion;
 import io.jofka.api.model.PromotionSpec;
+import io.jofka.sdk.Profile;
 import io.jofka.sdk.admin.LinkAdmin;
+import io.jofka.sdk.http.HttpRequest;
+import io.jofka.sdk.http.Nodes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +40,10 @@ final class LinkCommands {
     private static final String TOPICS = "Names, separated by commas; * stands for any text.";
     private static final String GROUPS = "The groups whose offsets are copied, as for --topics.";
     private static final String RATE = "Bytes that each broker may copy in a second, such as 50MiB; 0 for no limit.";
+
+    private static final String PURPOSE =
+            "A standby follows all changes of ACLs and schemas. A migration holds some back after its first promotion.";
+    private static final String EXCLUDE = "Topics to leave out, as for --topics.";
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -47,6 +61,20 @@ final class LinkCommands {
 
         @Option(names = "--adopt", description = "Also follow topics that have records here. They become read-only.")
         boolean adopt;
+
+        @Option(
+                names = "--discard",
+                description =
+                        "With --adopt: delete the topics here that have records which the source lacks, and copy them again.")
+        boolean discard;
+
+        @Option(names = "--purpose", paramLabel = "migration|standby", description = PURPOSE + " Default: migration.")
+        @Nullable
+        String purpose;
+
+        @Option(names = "--exclude", paramLabel = "NAMES", split = ",", description = EXCLUDE)
+        @Nullable
+        List<String> exclude;
 
         @Option(names = "--replicas", paramLabel = "N", description = "The replication factor of new copies.")
         @Nullable
@@ -82,7 +110,10 @@ final class LinkCommands {
                 options.adopt,
                 bytes(rate),
                 options.replicas,
-                options.configs);
+                options.configs,
+                options.purpose,
+                options.exclude,
+                options.discard ? true : null);
         show(options.dryRun ? links().planCreate(spec) : links().create(spec));
         main.out().printMessage(options.dryRun ? "Nothing was changed." : "Created " + name + ".");
     }
@@ -96,7 +127,11 @@ final class LinkCommands {
                         text("SOURCE", LinkInfo::sourceClusterId),
                         text(
                                 "STATE",
-                                link -> link.paused() ? "paused" : link.errors().isEmpty() ? "running" : "failing"),
+                                link -> link.paused()
+                                        ? "paused"
+                                        : !link.errors().isEmpty()
+                                                ? "failing"
+                                                : Boolean.TRUE.equals(link.finished()) ? "finished" : "running"),
                         number("FOLLOWING", link -> count(link, "following")),
                         number("PROMOTED", link -> count(link, "promoted")),
                         number(
@@ -129,10 +164,19 @@ final class LinkCommands {
                             paramLabel = "true|false",
                             description = "Whether schemas are copied.")
                     @Nullable
-                    Boolean registry) {
+                    Boolean registry,
+            @Option(names = "--purpose", paramLabel = "migration|standby", description = PURPOSE) @Nullable
+                    String purpose,
+            @Option(names = "--exclude", paramLabel = "NAMES", split = ",", description = EXCLUDE + " '' for none.")
+                    @Nullable
+                    List<String> exclude) {
         Usage.rejectIf(
-                topics == null && groups == null && rate == null && registry == null, "give at least one option");
-        show(links().update(name, new LinkPatch(null, topics, groups, registry, bytes(rate))));
+                Stream.of(topics, groups, rate, registry, purpose, exclude).allMatch(Objects::isNull),
+                "give at least one option");
+        List<String> excluded = exclude == null
+                ? null
+                : exclude.stream().filter(one -> !one.isEmpty()).toList();
+        show(links().update(name, new LinkPatch(null, topics, groups, registry, bytes(rate), purpose, excluded)));
     }
 
     @Command(description = "Stop copying until the link is resumed.")
@@ -140,7 +184,7 @@ final class LinkCommands {
         show(links().update(name, new LinkPatch(true, null, null, null, null)));
     }
 
-    @Command(description = "Continue a paused link, and compare its stopped copies with the source again.")
+    @Command(description = "Continue a paused or finished link, and compare its stopped copies with the source again.")
     void resume(@Parameters(paramLabel = "NAME") String name) {
         show(links().update(name, new LinkPatch(false, null, null, null, null)));
     }
@@ -161,33 +205,47 @@ final class LinkCommands {
             @Option(names = "--accept-loss", description = "Do not ask the source, and abort the open transactions.")
                     boolean acceptsLoss,
             @Option(
+                            names = "--rehearse",
+                            description = "Like --accept-loss, but 'link reset' makes the topics copies again.")
+                    boolean isRehearsal,
+            @Option(
                             names = "--within",
                             paramLabel = "TIME",
                             converter = Seconds.class,
-                            description = "How long to wait for the copies; default: 30s.")
+                            description = "How long to wait for the copies; default: 1m.")
                     @Nullable
                     Duration within,
             @Option(names = "--dry-run", description = "Show what a promotion would wait for, and change nothing.")
                     boolean dryRun) {
         Usage.rejectIf(
-                within != null && (acceptsLoss || dryRun),
-                "--accept-loss and --dry-run do not wait, so --within has no effect");
+                within != null && (acceptsLoss || isRehearsal || dryRun),
+                "--accept-loss, --rehearse and --dry-run do not wait, so --within has no effect");
         Usage.rejectIf(
-                groups != null && (topics != null || acceptsLoss),
-                "--groups goes with neither --topics nor --accept-loss");
-        PromotionSpec spec = new PromotionSpec(topics, groups, acceptsLoss);
+                groups != null && (topics != null || acceptsLoss || isRehearsal),
+                "--groups goes with neither --topics, --accept-loss nor --rehearse");
+        Usage.rejectIf(acceptsLoss && isRehearsal, "give either --accept-loss or --rehearse");
+        PromotionSpec spec = new PromotionSpec(topics, groups, acceptsLoss, isRehearsal ? true : null);
         Promotion promotion = dryRun
                 ? links().planPromote(name, spec)
-                : links().promote(name, spec, Objects.requireNonNullElse(within, Duration.ofSeconds(30)));
+                : links().promote(name, spec, Objects.requireNonNullElse(within, Duration.ofMinutes(1)));
         if (groups == null || main.out().json()) {
             show(promotion, promotion.topics());
         }
+        print("Change: ", promotion.changes());
         print("Not ready: ", promotion.obstacles());
         print("Note: ", promotion.notes());
-        main.out().printMessage(dryRun ? "Nothing was changed." : "Promoted. Start the clients at this cluster.");
+        main.out()
+                .printMessage(
+                        dryRun
+                                ? "Nothing was changed."
+                                : isRehearsal
+                                        ? "The rehearsal has begun."
+                                        : "Promoted. Start the clients at this cluster.");
     }
 
-    @Command(description = "Delete copies with their records and the offsets of groups in them, and copy them again.")
+    @Command(
+            description =
+                    "Delete copies with their records and the offsets of groups in them, and copy them again. It also ends a rehearsal.")
     void reset(
             @Parameters(paramLabel = "NAME") String name,
             @Option(
@@ -195,9 +253,48 @@ final class LinkCommands {
                             paramLabel = "NAMES",
                             split = ",",
                             required = true,
-                            description = "Names, separated by commas.")
+                            description = "Names, separated by commas; for a rehearsal, * stands for any text.")
                     List<String> topics) {
         show(links().reset(name, topics));
+    }
+
+    @Command(description = "After a failover, save the records that only the source has, as one dump for each topic.")
+    void save(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "DIRECTORY") Path directory,
+            @Option(
+                            names = "--from",
+                            paramLabel = "URL|PROFILE",
+                            required = true,
+                            description = "The REST address of the source, or a profile with a login for it.")
+                    String from)
+            throws IOException {
+        LinkInfo link = links().get(name);
+        if (!link.errors().isEmpty() && link.topics().stream().anyMatch(topic -> topic.lag() == null)) {
+            throw new StoppedException(
+                    ExitCode.UNREACHABLE,
+                    "the link cannot tell what only its source has. " + String.join(" ", link.errors()),
+                    null);
+        }
+        List<LinkedTopic> lost = link.topics().stream()
+                .filter(topic -> topic.sourceOnly() != null)
+                .toList();
+        Connection connection = new Connection(from.contains("://") ? from : "", "", "", Optional.empty());
+        try (Nodes source = Main.nodes(connection
+                .with(from.contains("://") ? Profile.NONE : Profile.read(from))
+                .timeout(main.timeout()))) {
+            for (LinkedTopic topic : lost) {
+                Path file = Files.createDirectories(directory).resolve(topic.name() + ".jsonl");
+                Path partial = file.resolveSibling(topic.name() + ".partial");
+                try (InputStream records = source.open(HttpRequest.get("/api/v1/topics/" + topic.name()
+                        + "/records/file?type=json&raw=true&records=" + topic.sourceOnly()))) {
+                    Files.copy(records, partial, StandardCopyOption.REPLACE_EXISTING);
+                }
+                Files.move(partial, file);
+                main.out().printMessage("Saved " + file + ". " + topic.detail());
+            }
+        }
+        print("", lost.isEmpty() ? List.of("The source has no records that this cluster lacks.") : List.of());
     }
 
     @Command(description = "Delete a link whose topics are promoted or deleted.")
@@ -213,6 +310,7 @@ final class LinkCommands {
     private void show(LinkInfo link) {
         show(link, link.topics());
         print("", link.paused() ? List.of("The link is paused.") : List.of());
+        print("Change: ", link.changes());
         print("Error: ", link.errors());
         print("Note: ", link.notes());
     }
@@ -233,8 +331,9 @@ final class LinkCommands {
                         text("DETAIL", LinkedTopic::detail));
     }
 
-    private void print(String prefix, List<String> sentences) {
-        sentences.forEach(sentence -> main.out().printMessage(prefix + sentence));
+    private void print(String prefix, @Nullable List<String> sentences) {
+        Objects.requireNonNullElse(sentences, List.<String>of())
+                .forEach(sentence -> main.out().printMessage(prefix + sentence));
     }
 
     private LinkAdmin links() {

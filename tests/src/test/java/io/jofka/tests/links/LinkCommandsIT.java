@@ -206,10 +206,8 @@ class LinkCommandsIT {
     @Test
     void aLocalProducerWithACopiedIdLosesNothing() throws IOException {
         link("ids", "");
-        long id = Math.max(newProducerId(east), newProducerId(west));
-        for (LinkedNode each : List.of(east, west)) {
-            Await.until(Site.DEADLINE, "both clusters have issued the id", () -> newProducerId(each) > id);
-        }
+        long id = newProducerId(east);
+        assertThat(Math.abs(newProducerId(west) - id), greaterThan(1_000_000_000L));
         postAs(east, id, "copied");
         west.awaitCopied("ids", "ids");
         remove(west, "ids");

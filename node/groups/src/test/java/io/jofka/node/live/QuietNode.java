@@ -151,7 +151,7 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     public <A extends GroupResponse> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
         if (request instanceof GroupRequest.DescribeGroup) {
             return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupResponse.Description(
-                    request.group(), GroupType.CONSUMER, GroupState.STABLE, 1, 1, "consumer", "", List.of())));
+                    request.group(), GroupType.CONSUMER, GroupState.STABLE, 1, 1, "consumer", "", List.of(), 0)));
         }
         assertThat(request, instanceOf(GroupRequest.FetchOffsets.class));
         List<CommittedOffset> offsets = committed.getOrDefault(request.group(), Map.of()).entrySet().stream()

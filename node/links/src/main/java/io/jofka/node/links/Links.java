@@ -1,6 +1,7 @@
 package io.jofka.node.links;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.TopicPartition;
@@ -116,8 +117,10 @@ public final class Links implements NodeFeature {
                 "Errors that the status of links shows for this node",
                 running,
                 all -> all.values().stream()
-                        .mapToInt(one -> one.copier().report().getErrorsCount()
-                                + one.sync().errors().size())
+                        .mapToLong(one -> one.copier().report().getErrorsCount()
+                                + one.sync().findings().stream()
+                                        .filter(Finding::blocks)
+                                        .count())
                         .sum());
         gauge(
                 "jofka.links.promoted.source.offsets",
@@ -156,7 +159,9 @@ public final class Links implements NodeFeature {
         running.forEach((name, link) -> report.putLinks(
                 name,
                 link.copier().report().toBuilder()
-                        .addAllErrors(link.sync().errors())
+                        .addAllFindings(link.sync().findings().stream()
+                                .map(NodeReports::row)
+                                .toList())
                         .setIsCommitting(link.sync().isCommitting())
                         .build()));
         return report.build();

@@ -1,9 +1,11 @@
 package io.jofka.node.broker.replica;
 
+import com.google.common.hash.Hashing;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ProducerIdBlocks;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +23,32 @@ public final class BlockProducerIds implements ProducerIds {
 
     private final ProducerIdBlocks blocks;
     private final LongSupplier minId;
+    private final LongSupplier base;
     private final ArrayDeque<CompletableFuture<Outcome<Long>>> waiting = new ArrayDeque<>();
     private long next;
     private long end;
     private boolean asking;
 
-    /** @param minId below which a restore has reserved the ids */
-    public BlockProducerIds(ProducerIdBlocks blocks, LongSupplier minId) {
+    /**
+     * @param minId below which a restore has reserved the numbers of blocks
+     * @param base is added to these numbers
+     */
+    public BlockProducerIds(ProducerIdBlocks blocks, LongSupplier minId, LongSupplier base) {
+        this.base = base;
         this.minId = minId;
         this.blocks = blocks;
+    }
+
+    /**
+     * Where the ids of a cluster begin. A producer can outlive a failover, so two clusters must not give out the same ids. They are far
+     * above those of Kafka, and below 2^53, which is the limit of exact integers in JavaScript.
+     */
+    static long base(String clusterId) {
+        return (1L << 40)
+                + (Hashing.sha256()
+                                .hashString(clusterId, StandardCharsets.UTF_8)
+                                .asLong()
+                        >>> 12);
     }
 
     @Override
@@ -37,7 +56,7 @@ public final class BlockProducerIds implements ProducerIds {
         CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
         synchronized (this) {
             if (next < end && next >= minId.getAsLong()) {
-                return CompletableFuture.completedFuture(new Outcome.Ok<>(next++));
+                return CompletableFuture.completedFuture(new Outcome.Ok<>(base.getAsLong() + next++));
             }
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.completedFuture(
@@ -61,7 +80,7 @@ public final class BlockProducerIds implements ProducerIds {
                 next = block.firstId();
                 end = block.firstId() + block.size();
                 while (next < end && !waiting.isEmpty()) {
-                    Outcome<Long> id = new Outcome.Ok<>(next++);
+                    Outcome<Long> id = new Outcome.Ok<>(base.getAsLong() + next++);
                     CompletableFuture<Outcome<Long>> future = waiting.remove();
                     responses.add(() -> future.complete(id));
                 }

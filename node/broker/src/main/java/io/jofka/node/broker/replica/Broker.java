@@ -146,7 +146,10 @@ public final class Broker {
         this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
-        this.producerIds = new BlockProducerIds(controller.producerIds(), this::minProducerId);
+        this.producerIds = new BlockProducerIds(
+                controller.producerIds(),
+                this::minProducerId,
+                () -> BlockProducerIds.base(images.current().clusterId()));
         registerGauges(registry);
     }
 

@@ -4,6 +4,7 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ final class LateRetry implements Log.BatchVisitor {
     public boolean visit(BatchHeader header) {
         stepStart = Math.min(stepStart, header.baseOffset());
         stepBytes += header.sizeBytes();
-        if (header.producerId() == retry.producerId()
+        if (!CopyEpochs.isCopy(header.leaderEpoch())
+                && header.producerId() == retry.producerId()
                 && header.producerEpoch() == retry.producerEpoch()
                 && header.baseSequence() == retry.baseSequence()
                 && header.lastSequence() == retry.lastSequence()) {

@@ -1,8 +1,11 @@
 package io.jofka.node.broker.replica;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProducerIds;
@@ -22,7 +25,14 @@ class BlockProducerIdsTest {
                 asked.add(block);
                 return block;
             },
+            () -> 0,
             () -> 0);
+
+    @Test
+    void clustersBeginFarApartAndWithinTheIntegersOfJavaScript() {
+        assertThat(Math.abs(BlockProducerIds.base("main") - BlockProducerIds.base("standby")), greaterThan(1L << 40));
+        assertThat(BlockProducerIds.base("main"), allOf(greaterThan(1L << 39), lessThan((1L << 53) - (1L << 42))));
+    }
 
     private static long id(CompletableFuture<Outcome<Long>> future) {
         return ((Outcome.Ok<Long>) future.resultNow()).value();

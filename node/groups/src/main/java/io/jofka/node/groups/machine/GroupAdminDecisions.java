@@ -78,7 +78,8 @@ record GroupAdminDecisions(Assignments assignments) {
                         protocol,
                         group.members().stream()
                                 .map(member -> description(step, group, member, protocol))
-                                .toList()));
+                                .toList(),
+                        group.metadata().map(GroupMetadata::emptySinceMs).orElse(0L)));
     }
 
     private static MemberDescription description(Step step, Group group, GroupMember member, String protocol) {

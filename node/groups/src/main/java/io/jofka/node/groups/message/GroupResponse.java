@@ -151,6 +151,7 @@ public sealed interface GroupResponse {
      * @param epoch generation or group epoch
      * @param assignmentEpoch epoch of the target assignment; for a classic group, the generation
      * @param protocol the assignor in use; empty: none yet
+     * @param emptySinceMs of a group without members, when its last one left; 0 if it never had any
      */
     record Description(
             String group,
@@ -160,7 +161,8 @@ public sealed interface GroupResponse {
             int assignmentEpoch,
             String protocolType,
             String protocol,
-            List<MemberDescription> members)
+            List<MemberDescription> members,
+            long emptySinceMs)
             implements GroupResponse {}
 
     /**

@@ -108,7 +108,8 @@ public final class ResponseCodec {
                         .number(a.assignmentEpoch())
                         .text(a.protocolType())
                         .text(a.protocol())
-                        .list(a.members(), ResponseCodec::member);
+                        .list(a.members(), ResponseCodec::member)
+                        .number(a.emptySinceMs());
         }
     }
 
@@ -211,6 +212,7 @@ public final class ResponseCodec {
                         from.partitions(),
                         from.partitions(),
                         from.bytes(),
-                        from.bytes())));
+                        from.bytes())),
+                in.hasMore() ? in.number() : 0);
     }
 }

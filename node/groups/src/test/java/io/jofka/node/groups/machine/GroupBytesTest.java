@@ -231,7 +231,8 @@ final class GroupBytesTest {
                         SOME,
                         PartitionSet.of(ONE),
                         ImmutableBytes.EMPTY,
-                        ImmutableBytes.copyOf(new byte[] {1}))));
+                        ImmutableBytes.copyOf(new byte[] {1}))),
+                7);
     }
 
     private static <A extends GroupResponse> void check(GroupRequest<A> request, A response) {

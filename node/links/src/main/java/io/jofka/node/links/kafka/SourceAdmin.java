@@ -1,5 +1,6 @@
 package io.jofka.node.links.kafka;
 
+import com.google.common.collect.Maps;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.kafka.KafkaAcls;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -117,16 +119,23 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The high watermarks, or the last stable offsets. Partitions that do not answer are missing. */
     public Map<SourcePartition, Long> ends(Collection<SourceTopic> topics, boolean stable) {
-        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> asked = new HashMap<>();
-        topics.forEach(topic -> topic.partitions().forEach(one -> asked.put(one.toKafka(), OffsetSpec.latest())));
+        return new HashMap<>(Maps.transformValues(
+                list(partitions(topics), OffsetSpec.latest(), stable), ListOffsetsResultInfo::offset));
+    }
+
+    public static List<SourcePartition> partitions(Collection<SourceTopic> topics) {
+        return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+    }
+
+    /** Partitions that do not answer are missing. */
+    public Map<SourcePartition, ListOffsetsResultInfo> list(
+            Collection<SourcePartition> partitions, OffsetSpec which, boolean stable) {
         ListOffsetsResult result = admin.listOffsets(
-                asked,
+                partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which)),
                 new ListOffsetsOptions(stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
-        Map<SourcePartition, Long> ends = new HashMap<>();
-        asked.keySet()
-                .forEach(partition -> find(result.partitionResult(partition))
-                        .ifPresent(end -> ends.put(SourcePartition.of(partition), end.offset())));
-        return ends;
+        Map<SourcePartition, ListOffsetsResultInfo> found = new HashMap<>();
+        partitions.forEach(one -> find(result.partitionResult(one.toKafka())).ifPresent(info -> found.put(one, info)));
+        return found;
     }
 
     /** The groups with these names that the link's user may describe, sorted. */
@@ -181,16 +190,11 @@ public final class SourceAdmin implements AutoCloseable {
         return all;
     }
 
-    /** The partitions in which each group has an offset. Groups that the source does not answer for are missing. */
-    public Map<String, Set<SourcePartition>> committedPartitions(Set<String> groups) {
-        var result = admin.listConsumerGroupOffsets(
-                groups.stream().collect(Collectors.toMap(group -> group, _ -> new ListConsumerGroupOffsetsSpec())));
-        Map<String, Set<SourcePartition>> all = new TreeMap<>();
-        groups.forEach(group -> find(result.partitionsToOffsetAndMetadata(group))
-                .ifPresent(offsets -> all.put(
-                        group,
-                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()))));
-        return all;
+    /** The partitions in which a group has an offset; empty if the source does not answer. */
+    public Optional<Set<SourcePartition>> committedPartitions(String group) {
+        return find(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .map(offsets ->
+                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()));
     }
 
     public Acls acls() {

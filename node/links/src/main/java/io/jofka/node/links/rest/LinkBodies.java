@@ -39,6 +39,9 @@ final class LinkBodies {
                     "/name",
                     "A name has 1 to 63 lower-case letters, digits and hyphens, and does not begin with a hyphen.");
         }
+        if (Boolean.TRUE.equals(spec.discard()) && !Boolean.TRUE.equals(spec.adopt())) {
+            throw BodyFields.invalid("/discard", "'discard' needs 'adopt'.");
+        }
         Map<String, String> configs = new TreeMap<>();
         Objects.requireNonNullElse(spec.configs(), Map.<String, String>of())
                 .forEach((key, value) -> configs.put(key, localSetting(key, value)));
@@ -53,7 +56,16 @@ final class LinkBodies {
                 .setReplicationFactor(
                         BodyFields.integer("replicationFactor", spec.replicationFactor(), 1, MAX_REPLICAS, 0))
                 .putAllConfigs(configs)
+                .setIsStandby(isStandby(Objects.requireNonNullElse(spec.purpose(), "migration")))
+                .addAllExclude(patterns("exclude", Objects.requireNonNullElse(spec.exclude(), List.of())))
                 .build();
+    }
+
+    private static boolean isStandby(String purpose) {
+        if (!purpose.equals("standby") && !purpose.equals("migration")) {
+            throw BodyFields.invalid("/purpose", "'purpose' must be migration or standby.");
+        }
+        return purpose.equals("standby");
     }
 
     private static String localSetting(String key, @Nullable String given) {
@@ -71,7 +83,12 @@ final class LinkBodies {
         Optional<List<String>> topics = Optional.ofNullable(patch.topics()).map(LinkBodies::topics);
         Optional<List<String>> groups = Optional.ofNullable(patch.groups()).map(given -> patterns("groups", given));
         Optional<Long> rate = Optional.ofNullable(patch.bytesPerSecond()).map(LinkBodies::rate);
+        Optional<Boolean> isStandby = Optional.ofNullable(patch.purpose()).map(LinkBodies::isStandby);
+        Optional<List<String>> exclude = Optional.ofNullable(patch.exclude()).map(given -> patterns("exclude", given));
         return row -> {
+            row.setIsFinished(row.getIsFinished() && topics.isEmpty() && !Boolean.FALSE.equals(patch.paused()));
+            isStandby.ifPresent(row::setIsStandby);
+            exclude.ifPresent(given -> row.clearExclude().addAllExclude(given));
             Optional.ofNullable(patch.paused()).ifPresent(row::setPaused);
             Optional.ofNullable(patch.registry()).ifPresent(row::setRegistry);
             topics.ifPresent(given -> row.clearTopics().addAllTopics(given));
@@ -89,9 +106,13 @@ final class LinkBodies {
     }
 
     static List<String> promotedGroups(PromotionSpec spec, List<String> given) {
-        if (given.isEmpty() || spec.topics() != null || Boolean.TRUE.equals(spec.acceptLoss())) {
+        if (given.isEmpty()
+                || spec.topics() != null
+                || Boolean.TRUE.equals(spec.acceptLoss())
+                || Boolean.TRUE.equals(spec.rehearsal())) {
             throw BodyFields.invalid(
-                    "/groups", "'groups' must not be empty, and goes with neither 'topics' nor 'acceptLoss'.");
+                    "/groups",
+                    "'groups' must not be empty, and goes with neither 'topics', 'acceptLoss' nor 'rehearsal'.");
         }
         return patterns("groups", given);
     }

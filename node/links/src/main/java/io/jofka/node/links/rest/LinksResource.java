@@ -61,12 +61,15 @@ public final class LinksResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public Response create(LinkSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
         LinkRow link = LinkBodies.row(spec);
+        boolean discards = Boolean.TRUE.equals(spec.discard());
         if (dryRun) {
-            return Response.ok(withoutTimeLimit(() -> links.create(link, true))).build();
+            return Response.ok(withoutTimeLimit(() -> links.create(link, discards, true)))
+                    .build();
         }
-        String details = "topics=" + spec.topics() + " acls=" + link.getAcls() + " adopt=" + link.getAdopt();
+        String details = "topics=" + spec.topics() + " acls=" + link.getAcls() + " adopt=" + link.getAdopt()
+                + " discard=" + discards;
         return Response.status(Response.Status.CREATED)
-                .entity(audited("createLink", spec.name(), details, () -> links.create(link, false)))
+                .entity(audited("createLink", spec.name(), details, () -> links.create(link, discards, false)))
                 .header(HttpHeaders.LOCATION, "/api/v1/links/" + spec.name())
                 .build();
     }
@@ -107,12 +110,14 @@ public final class LinksResource {
             @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
             @QueryParam("waitMs") @DefaultValue("30000") int waitMs) {
         List<String> topics = LinkBodies.topics(Objects.requireNonNullElse(spec.topics(), LinkBodies.ALL));
-        boolean acceptsLoss = Boolean.TRUE.equals(spec.acceptLoss());
+        boolean isRehearsal = Boolean.TRUE.equals(spec.rehearsal());
+        boolean acceptsLoss = Boolean.TRUE.equals(spec.acceptLoss()) || isRehearsal;
         Optional<List<String>> groups =
                 Optional.ofNullable(spec.groups()).map(given -> LinkBodies.promotedGroups(spec, given));
         Supplier<Promotion> promotion = () -> groups.map(some -> links.promoteGroups(link, some, dryRun, waitMs))
-                .orElseGet(() -> links.promote(link, topics, acceptsLoss, dryRun, waitMs));
-        String details = groups.map(some -> "groups=" + some).orElse("acceptLoss=" + acceptsLoss + " topics=" + topics);
+                .orElseGet(() -> links.promote(link, topics, acceptsLoss, isRehearsal, dryRun, waitMs));
+        String details = groups.map(some -> "groups=" + some)
+                .orElse((isRehearsal ? "rehearsal" : "acceptLoss=" + acceptsLoss) + " topics=" + topics);
         return dryRun ? withoutTimeLimit(promotion) : audited("promoteLink", link, details, promotion);
     }
 

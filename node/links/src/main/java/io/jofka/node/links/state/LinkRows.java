@@ -49,10 +49,16 @@ public final class LinkRows {
         return topics;
     }
 
-    /** The copies of a link, following or stopped, sorted by name. */
+    /** The copies of a link: following, stopped or in a rehearsal. Sorted by name. */
     public static List<TopicCopy> copies(ClusterImage image, String link) {
+        return withPromoted(image, link).stream()
+                .filter(copy -> !copy.isPromoted())
+                .toList();
+    }
+
+    /** All topics of a link that exist here. */
+    public static List<TopicCopy> withPromoted(ClusterImage image, String link) {
         return topics(image, link).entrySet().stream()
-                .filter(row -> row.getValue().getState() != LinkedTopicRow.State.PROMOTED)
                 .flatMap(row -> image
                         .topic(UUID.fromString(row.getValue().getTopicId()))
                         .map(topic -> new TopicCopy(topic, row.getValue()))
@@ -69,11 +75,9 @@ public final class LinkRows {
 
     /** The topics whose clients have moved to this cluster. Rehearsals and deleted topics do not count. */
     public static List<String> promoted(ClusterImage image, String link) {
-        return topics(image, link).entrySet().stream()
-                .filter(row -> row.getValue().getState() == LinkedTopicRow.State.PROMOTED
-                        && !row.getValue().getIsRehearsal()
-                        && image.topic(UUID.fromString(row.getValue().getTopicId())).isPresent())
-                .map(Map.Entry::getKey)
+        return withPromoted(image, link).stream()
+                .filter(TopicCopy::isPromoted)
+                .map(TopicCopy::name)
                 .toList();
     }
 

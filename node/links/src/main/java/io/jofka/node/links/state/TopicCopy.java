@@ -14,6 +14,20 @@ public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
         return row.getState() == LinkedTopicRow.State.FOLLOWING;
     }
 
+    /** Whether it is writable, and not only for a rehearsal. */
+    public boolean isPromoted() {
+        return row.getState() == LinkedTopicRow.State.PROMOTED && !row.getIsRehearsal();
+    }
+
+    /** For a copy that is not following. */
+    public String stopReason() {
+        return "Topic " + name() + " is " + (row.getIsRehearsal() ? "in a " : "") + word(row) + ". " + row.getDetail();
+    }
+
+    public static String word(LinkedTopicRow row) {
+        return row.getIsRehearsal() ? "rehearsal" : word(row.getState());
+    }
+
     /** The word for a state in responses, such as {@code source-gone}. */
     public static String word(LinkedTopicRow.State state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', '-');

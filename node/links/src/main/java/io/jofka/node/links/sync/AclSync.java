@@ -12,6 +12,7 @@ import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
@@ -32,6 +33,13 @@ import java.util.function.Predicate;
  * the access to the other topics.
  */
 record AclSync(LinkContext context, LinkRow link) {
+    static Report run(LinkContext context, LinkRow link, SourceAdmin.Acls source, boolean dryRun) {
+        Report report = new Report();
+        AclSync sync = new AclSync(context, link);
+        (dryRun ? errors(source) : sync.run(source)).forEach(error -> report.error("acls", error, ""));
+        return report;
+    }
+
     boolean isActive() {
         return link.getAcls()
                 && (!hasPromoted()

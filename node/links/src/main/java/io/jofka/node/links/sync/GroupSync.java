@@ -2,277 +2,222 @@ package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.Wildcards;
+import io.jofka.node.groups.copy.OffsetPlan;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
-import io.jofka.node.groups.message.GroupResponse;
-import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
-import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
-import io.jofka.node.links.machine.CopiedOffsets;
+import io.jofka.node.links.machine.GroupRules;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.MovedGroupRow;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Makes the offsets of groups equal those of the source. Rounds and all kinds of promotion use it. It leaves {@link MovedGroups} alone, and
- * any offset that a client has committed here since its topic became a copy. The link marks its commits to tell them from these.
+ * Reads the groups of both clusters, and carries out an {@link OffsetPlan} for each. Rounds and all kinds of promotion use it. Blocks.
  *
- * @param selection of the groups
+ * @param copies the topics whose offsets are compared, by name
+ * @param local their offsets
+ * @param moves whether these groups of the source are promoted, rather than all that the link selects are followed
  */
 record GroupSync(
         LinkContext context,
         LinkRow link,
-        Predicate<String> selection,
-        List<TopicCopy> copies,
-        Map<SourcePartition, PartitionOffsets> local) {
-    /** Unchanged offsets are committed again, so that they do not expire. */
-    private static final long RENEWAL_MS = TimeUnit.DAYS.toMillis(1);
-
+        SourceAdmin source,
+        Map<String, TopicCopy> copies,
+        Map<SourcePartition, PartitionOffsets> local,
+        boolean moves) {
+    static final BiPredicate<SourcePartition, Long> ALL_SAFE = (_, _) -> true;
     private static final int OFFSETS_PER_COMMIT = 1_000;
 
-    enum Mode {
-        /** The copies lack results of these offsets, so groups without an offset only get the start of the log. */
-        START,
-        FOLLOW,
-        /** Also for groups that have moved before, and in promoted topics. */
-        MOVE
-    }
-
-    /**
-     * @param errors one for each group that cannot get its offsets
-     * @param kept the groups that keep offsets of their own
-     */
-    record Result(List<String> errors, SortedSet<String> kept) {}
-
-    /** For the groups that the link selects. */
-    GroupSync(LinkContext context, LinkRow link, List<TopicCopy> copies, Map<SourcePartition, PartitionOffsets> local) {
-        this(context, link, selection(link), copies, local);
+    GroupSync(LinkContext context, LinkRow link, SourceAdmin source, List<TopicCopy> copies, boolean moves) {
+        this(context, link, source, Maps.uniqueIndex(copies, TopicCopy::name), context.offsetsOf(copies), moves);
     }
 
     static Predicate<String> selection(LinkRow link) {
         return group -> Wildcards.matches(link.getGroupsList(), group);
     }
 
-    Result run(Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource, Mode mode, boolean dryRun) {
-        Result result = new Result(new ArrayList<>(), new TreeSet<>());
-        Map<String, TopicCopy> byName = Maps.uniqueIndex(copies, TopicCopy::name);
-        Set<String> active = atSource.isEmpty() ? Set.of() : activeGroups();
-        atSource.forEach((group, offsets) -> {
-            Map<SourcePartition, SourceAdmin.CommittedOffset> copied =
-                    Maps.filterKeys(offsets, one -> byName.containsKey(one.topic()));
-            if (copied.isEmpty() || (mode != Mode.MOVE && hasMoved(group, copied, result))) {
-                return;
-            }
+    /** @param isSafe whether the copies have the results of a partition's records from an offset on. If not, a new group starts at the first record */
+    Report run(
+            Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> atSource,
+            BiPredicate<SourcePartition, Long> isSafe,
+            boolean dryRun) {
+        GroupOwners owners = GroupOwners.read(context, link.getName());
+        Report report = new Report();
+        List<String> kept = new ArrayList<>();
+        List<String> committed = new ArrayList<>();
+        Set<String> groups = moves
+                ? atSource.keySet()
+                : Sets.filter(Sets.union(atSource.keySet(), owners.listed().keySet()), selection(link)::test);
+        for (String group : new TreeSet<>(groups)) {
+            var offsets =
+                    Maps.filterKeys(atSource.getOrDefault(group, Map.of()), one -> copies.containsKey(one.topic()));
             try {
-                List<NewOffset> changed =
-                        changes(group, Maps.filterKeys(copied, local::containsKey), byName, mode, result);
-                if (!changed.isEmpty() && active.contains(group)) {
-                    result.errors().add(hasMembers(group));
-                } else if (!dryRun) {
-                    commit(group, changed, mode);
+                OffsetPlan.Local here = owners.local(group);
+                if (offsets.isEmpty() && here.offsets().isEmpty()) {
+                    continue;
+                }
+                Optional<MovedGroupRow> owner = owners.owner(here);
+                OffsetPlan plan = plan(owners, here, owner, offsets, isSafe);
+                List<TopicPartition> deleted = confirmed(owners, group, plan.obsolete());
+                report.findings().addAll(plan.findings());
+                report.change(
+                        "Delete the offsets of group %s that the source no longer has.",
+                        deleted.isEmpty() ? List.of() : List.of(group));
+                committed.addAll(plan.commits().isEmpty() ? List.of() : List.of(group));
+                kept.addAll(
+                        (moves ? here.own().isEmpty() : owner.isEmpty()) || offsets.isEmpty()
+                                ? List.of()
+                                : List.of(group));
+                if (!dryRun) {
+                    owners.store(group, owner);
+                    apply(group, plan.commits(), deleted);
                 }
             } catch (ProblemException e) {
-                result.errors().add("The offsets of group " + group + " cannot be copied: " + e.getMessage());
+                report.findings()
+                        .add(Finding.error(
+                                "offsets-failed",
+                                group,
+                                "The offsets of group " + group + " cannot be copied: " + e.getMessage(),
+                                ""));
             }
-        });
-        return result;
-    }
-
-    private MovedGroups moved() {
-        return new MovedGroups(context, link.getName());
-    }
-
-    private boolean hasMoved(String group, Map<SourcePartition, SourceAdmin.CommittedOffset> atSource, Result result) {
-        if (!moved().contains(group)) {
-            return false;
         }
-        result.kept().add(group);
-        List<String> changed = moved().changedTopics(group, atSource);
-        if (!changed.isEmpty()) {
-            result.errors()
-                    .add("Group " + group + " was promoted, and has committed at the source since, in "
-                            + Sentences.list(changed) + ". Promote it again, or delete it at the source.");
-        }
-        return true;
+        report.change("Set the offsets of these groups to those of the source: %s.", committed);
+        report.note("group-moved", "These groups have read here, and keep their own offsets: %s.", "", kept);
+        return report;
     }
 
-    private List<NewOffset> changes(
-            String group,
+    private OffsetPlan plan(
+            GroupOwners owners,
+            OffsetPlan.Local all,
+            Optional<MovedGroupRow> owner,
             Map<SourcePartition, SourceAdmin.CommittedOffset> atSource,
-            Map<String, TopicCopy> byName,
-            Mode mode,
-            Result result) {
-        Map<TopicPartition, CommittedOffset> committed = committed(group);
-        List<NewOffset> changed = new ArrayList<>();
-        List<SourcePartition> conflicts = new ArrayList<>();
+            BiPredicate<SourcePartition, Long> isSafe) {
+        if (!moves
+                && owner.filter(row -> row.getReason() == MovedGroupRow.Reason.PROMOTED)
+                        .isPresent()) {
+            return new OffsetPlan(List.of(), List.of(), commitsSince(all.group(), owner.orElseThrow(), atSource));
+        }
+        var offsets = Maps.filterKeys(
+                all.offsets(), one -> copies.containsKey(owners.topic(one).name()));
+        List<OffsetPlan.Wanted> wanted = new ArrayList<>();
         atSource.forEach((partition, offset) -> {
-            TopicCopy copy = Objects.requireNonNull(byName.get(partition.topic()));
-            PartitionOffsets log = Objects.requireNonNull(local.get(partition));
-            NewOffset wanted = new NewOffset(
-                    new TopicPartition(copy.topic().id(), partition.number()),
-                    CopiedOffsets.limit(
-                            mode == Mode.START ? 0 : offset.offset(), log.logStartOffset(), log.highWatermark()),
-                    NewOffset.COPIED,
-                    mode == Mode.START ? "" : offset.metadata());
-            CommittedOffset here = committed.get(wanted.partition());
-            if (here != null && isOwn(here, copy)) {
-                result.kept().add(group);
-                if (offset.offset() > here.offset().offset()) {
-                    conflicts.add(partition);
-                }
-            } else if (here == null || (mode != Mode.START && isDue(wanted, here))) {
-                changed.add(wanted);
+            TopicPartition id = new TopicPartition(
+                    Objects.requireNonNull(copies.get(partition.topic()))
+                            .topic()
+                            .id(),
+                    partition.number());
+            PartitionOffsets log = local.get(partition);
+            long start = log == null ? 0 : log.logStartOffset();
+            boolean isFinal = log != null
+                    && isSafe.test(
+                            partition,
+                            Optional.ofNullable(offsets.get(id))
+                                    .map(here -> here.offset().offset())
+                                    .orElse(start));
+            // without a leader, a partition only counts as present
+            if (log != null || offsets.containsKey(id)) {
+                long position =
+                        log != null && isFinal ? GroupRules.limit(offset.offset(), start, log.highWatermark()) : start;
+                wanted.add(new OffsetPlan.Wanted(
+                        new NewOffset(id, position, NewOffset.COPIED, isFinal ? offset.metadata() : ""),
+                        offset.offset(),
+                        isFinal,
+                        partition.toString()));
             }
         });
-        if (!conflicts.isEmpty()) {
-            result.errors()
-                    .add("Group " + group + " has committed offsets here, and later ones at the source, in "
-                            + Sentences.list(conflicts) + ". To take those of the source, delete its offsets here."
-                            + " To keep them, delete the group at the source.");
-        }
-        return changed;
+        OffsetPlan.Policy policy = moves
+                ? OffsetPlan.Policy.REPLACE
+                : owner.isPresent() ? OffsetPlan.Policy.WATCH : OffsetPlan.Policy.FOLLOW;
+        return OffsetPlan.of(
+                policy,
+                wanted,
+                new OffsetPlan.Local(all.group(), offsets, all.own(), all.hasMembers()),
+                context.wallMs());
     }
 
-    /** Offsets from before an adopted topic became a copy are outdated. */
-    private static boolean isOwn(CommittedOffset here, TopicCopy copy) {
-        return !here.offset().isCopied() && here.committedAtMs() >= copy.row().getSinceMs();
+    private static List<Finding> commitsSince(
+            String group, MovedGroupRow promoted, Map<SourcePartition, SourceAdmin.CommittedOffset> atSource) {
+        Set<String> changed = Maps.filterEntries(
+                        GroupOwners.checksums(atSource),
+                        topic -> !topic.getValue()
+                                .equals(promoted.getChecksumsMap().get(topic.getKey())))
+                .keySet();
+        return changed.isEmpty()
+                ? List.of()
+                : List.of(Finding.error(
+                        "group-runs-twice",
+                        group,
+                        "Group " + group + " was promoted, and has committed at the source since, in "
+                                + Sentences.list(changed) + ".",
+                        "Promote it again, or delete it at the source."));
     }
 
-    private boolean isDue(NewOffset wanted, CommittedOffset here) {
-        return !wanted.equals(here.offset()) || context.wallMs() - here.committedAtMs() > RENEWAL_MS;
-    }
-
-    /**
-     * Deletes the offsets in following copies that the source no longer has, and returns errors. A group is also missing from a list
-     * if it is hidden or has no coordinator, so the source must confirm it, and must still have the same topic afterwards.
-     */
-    List<String> deleteObsolete(
-            SourceAdmin source, Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> listed, Mode mode) {
-        Map<UUID, TopicCopy> following = copies.stream()
-                .filter(TopicCopy::isFollowing)
-                .collect(Collectors.toMap(copy -> copy.topic().id(), copy -> copy));
-        Map<String, Map<SourcePartition, TopicCopy>> obsolete = new TreeMap<>();
-        localGroups()
-                .map(GroupResponse.Listed::group)
-                .filter(selection.and(group -> mode == Mode.MOVE || !moved().contains(group)))
-                .forEach(group -> committed(group).forEach((id, here) -> {
-                    TopicCopy copy = following.get(id.topicId());
-                    if (copy != null && !isOwn(here, copy)) {
-                        SourcePartition partition = new SourcePartition(copy.name(), id.partition());
-                        if (!listed.getOrDefault(group, Map.of()).containsKey(partition)) {
-                            obsolete.computeIfAbsent(group, _ -> new HashMap<>())
-                                    .put(partition, copy);
-                        }
-                    }
-                }));
-        if (obsolete.isEmpty()) {
+    /** A group is also missing from a list if it is hidden or has no coordinator, so the source must confirm it, and still have the same topic. */
+    private List<TopicPartition> confirmed(GroupOwners owners, String group, List<TopicPartition> obsolete) {
+        List<TopicPartition> following =
+                obsolete.stream().filter(one -> owners.topic(one).isFollowing()).toList();
+        Optional<Set<SourcePartition>> present =
+                following.isEmpty() ? Optional.empty() : source.committedPartitions(group);
+        if (present.isEmpty()) {
             return List.of();
         }
-        Set<String> active = activeGroups();
-        List<String> errors = new ArrayList<>();
-        Map<String, Set<SourcePartition>> confirmed = source.committedPartitions(obsolete.keySet());
-        Map<String, SourceTopic> topics =
-                source.topics(copies.stream().map(TopicCopy::name).collect(Collectors.toSet())::contains);
-        confirmed.forEach((group, present) -> {
-            List<TopicPartition> gone = Objects.requireNonNull(obsolete.get(group)).entrySet().stream()
-                    .filter(one -> !present.contains(one.getKey()) && isSameTopic(topics, one.getValue()))
-                    .map(one -> new TopicPartition(
-                            one.getValue().topic().id(), one.getKey().number()))
-                    .filter(this::isInCopy)
-                    .toList();
-            if (!gone.isEmpty() && active.contains(group)) {
-                errors.add(hasMembers(group));
-            } else if (!gone.isEmpty()) {
-                requireNoFault(context.groups()
-                        .ask(new GroupRequest.DeleteOffsets(group, gone))
-                        .results());
-            }
-        });
-        return errors;
-    }
-
-    private Set<String> activeGroups() {
-        return localGroups()
-                .filter(one -> one.state() != GroupState.EMPTY)
-                .map(GroupResponse.Listed::group)
-                .collect(Collectors.toSet());
-    }
-
-    private static String hasMembers(String group) {
-        return "The offsets of group " + group + " cannot be copied while it has members here.";
-    }
-
-    private static boolean isSameTopic(Map<String, SourceTopic> topics, TopicCopy copy) {
-        SourceTopic topic = topics.get(copy.name());
-        return topic != null && topic.hasId(copy.row().getSourceTopicId());
-    }
-
-    /** The groups with offsets in the copies that the link would not bring back. Other commits in a diverged copy refer to lost records. */
-    List<String> withOwnOffsets() {
-        Map<UUID, TopicCopy> byId =
-                Maps.uniqueIndex(copies, copy -> copy.topic().id());
-        return localGroups()
-                .map(GroupResponse.Listed::group)
-                .filter(group -> committed(group).values().stream().anyMatch(here -> {
-                    TopicCopy copy = byId.get(here.offset().partition().topicId());
-                    return copy != null
-                            && (moved().contains(group)
-                                    || (isOwn(here, copy) && copy.row().getState() != LinkedTopicRow.State.DIVERGED));
-                }))
-                .sorted()
+        Map<String, SourceTopic> topics = source.topics(name ->
+                following.stream().anyMatch(one -> owners.topic(one).name().equals(name)));
+        return following.stream()
+                .filter(one -> {
+                    TopicCopy copy = owners.topic(one);
+                    SourceTopic topic = topics.get(copy.name());
+                    return topic != null
+                            && topic.hasId(copy.row().getSourceTopicId())
+                            && !present.get().contains(new SourcePartition(copy.name(), one.partition()));
+                })
                 .toList();
     }
 
-    private Stream<GroupResponse.Listed> localGroups() {
-        return context.groups().list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream();
+    /** A failover may have come in between. */
+    private boolean mayChange(TopicPartition partition) {
+        return moves
+                || context.image()
+                        .topic(partition.topicId())
+                        .filter(CopyEpochs::isCopy)
+                        .isPresent();
     }
 
-    private Map<TopicPartition, CommittedOffset> committed(String group) {
-        return Maps.uniqueIndex(
-                context.groups()
-                        .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
-                        .offsets(),
-                one -> one.offset().partition());
-    }
-
-    private boolean isInCopy(TopicPartition partition) {
-        return context.image()
-                .topic(partition.topicId())
-                .filter(CopyEpochs::isCopy)
-                .isPresent();
-    }
-
-    private void commit(String group, List<NewOffset> offsets, Mode mode) {
-        List<NewOffset> allowed = offsets.stream()
-                .filter(offset -> mode == Mode.MOVE || isInCopy(offset.partition()))
-                .toList();
-        for (List<NewOffset> some : Lists.partition(allowed, OFFSETS_PER_COMMIT)) {
+    private void apply(String group, List<NewOffset> commits, List<TopicPartition> deletions) {
+        for (List<NewOffset> some : Lists.partition(
+                commits.stream().filter(one -> mayChange(one.partition())).toList(), OFFSETS_PER_COMMIT)) {
             requireNoFault(context.groups()
                     .ask(new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false))
+                    .results());
+        }
+        delete(context, group, deletions.stream().filter(this::mayChange).toList());
+    }
+
+    static void delete(LinkContext context, String group, List<TopicPartition> partitions) {
+        if (!partitions.isEmpty()) {
+            requireNoFault(context.groups()
+                    .ask(new GroupRequest.DeleteOffsets(group, partitions))
                     .results());
         }
     }

@@ -3,6 +3,7 @@ package io.jofka.node.links.sync;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.metadata.TopicSettings;
 import java.util.ArrayList;
@@ -20,7 +21,21 @@ record LinkNotes(LinkContext context, LinkRow link) {
     private static final long SHORT_DELETE_RETENTION_MS = TimeUnit.MINUTES.toMillis(10);
 
     /** Without asking the source. */
-    List<String> general() {
+    Report general() {
+        return report(general0());
+    }
+
+    Report of(SourceAdmin source, Collection<SourceTopic> topics) {
+        return report(of0(source, topics));
+    }
+
+    private static Report report(List<String> notes) {
+        Report report = new Report();
+        notes.forEach(one -> report.note("note", one, ""));
+        return report;
+    }
+
+    List<String> general0() {
         List<String> notes = new ArrayList<>(
                 List.of(
                         link.getRegistry()
@@ -34,8 +49,8 @@ record LinkNotes(LinkContext context, LinkRow link) {
     }
 
     /** For these topics, with the names that the source tells. */
-    List<String> of(SourceAdmin source, Collection<SourceTopic> topics) {
-        List<String> notes = general();
+    List<String> of0(SourceAdmin source, Collection<SourceTopic> topics) {
+        List<String> notes = general0();
         settings(topics, notes);
         groups(source, topics, notes);
         Sentences.addIfAny(

@@ -1,7 +1,6 @@
 package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkedTopic;
@@ -9,20 +8,18 @@ import io.jofka.api.model.Promotion;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
+import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -38,27 +35,33 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         }
         NodeReports nodes = reports.get();
         return links.stream()
-                .map(link -> new LinkViews(context, link).stored(nodes.errors(link.getName())))
+                .map(link -> new LinkViews(context, link).stored(nodes.of(link.getName())))
                 .toList();
     }
 
     public LinkInfo get(String name) {
         LinkRow link = LinkTable.require(context.image(), name);
-        List<String> errors = reports.get().errors(name);
+        Report found = reports.get().of(name);
         LinkViews views = new LinkViews(context, link);
         try {
-            return views.current(context.sources().ask(link, source -> SourceView.read(context, link, source)), errors);
+            return views.current(context.sources().ask(link, source -> SourceView.read(context, link, source)), found);
         } catch (SourceException e) {
-            if (errors.stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
-                errors.add("Node " + context.platform().nodeId() + ": " + e.getMessage());
+            if (found.errors().stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
+                found.error("copy-failed", "Node " + context.platform().nodeId() + ": " + e.getMessage(), "");
             }
-            return views.stored(errors);
+            return views.stored(found);
         }
     }
 
-    /** @param wanted without the id of the source */
-    public LinkInfo create(LinkRow wanted, boolean dryRun) {
-        requireFree(context.table().latest(), wanted.getName());
+    /**
+     * @param wanted without the id of the source
+     * @param discards whether adopted topics whose records the source lacks are copied again
+     */
+    public LinkInfo create(LinkRow wanted, boolean discards, boolean dryRun) {
+        ClusterImage image = context.table().latest();
+        if (!replacedBy(wanted, image).contains(wanted.getName())) {
+            requireFree(image, wanted.getName());
+        }
         return withSource(() -> {
             try (SourceAdmin admin = context.sources().connect(wanted.getName())) {
                 String clusterId = admin.clusterId();
@@ -68,54 +71,67 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                             "The source has the id of this cluster, " + clusterId
                                     + ". A cluster cannot follow itself.");
                 }
-                return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, dryRun);
+                return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
             }
         });
     }
 
-    private LinkInfo create(LinkRow link, SourceAdmin admin, boolean dryRun) {
+    private LinkInfo create(LinkRow link, SourceAdmin admin, boolean discards, boolean dryRun) {
         SourceView source = SourceView.read(context, link, admin);
         TopicSync topics = new TopicSync(context, link, source);
-        NewTopics plan = NewTopics.plan(context, link, source);
-        List<String> notes = new LinkNotes(context, link).of(admin, plan.planned());
-        List<String> errors = new ArrayList<>();
+        List<String> replaced = replacedBy(link, context.image());
+        NewTopics plan = NewTopics.plan(context, link, source, replaced);
+        Report report = new LinkNotes(context, link).of(admin, plan.planned());
+        report.change("Delete these links, which have no copies left: %s.", replaced);
+        report.change(
+                "Create these topics as copies: %s.",
+                plan.created().stream().map(SourceTopic::name).toList());
+        report.change(
+                "Make these topics read-only copies"
+                        + (discards ? ", and copy them again if they have records that the source lacks" : "")
+                        + ": %s.",
+                plan.adopted().keySet().stream().map(SourceTopic::name).toList());
         if (link.getAcls()) {
-            SourceAdmin.Acls acls = admin.acls();
-            errors.addAll(AclSync.errors(acls));
-            Sentences.addIfAny(notes, "This cluster cannot have these ACLs: %s.", acls.unsupported());
-            Sentences.addIfAny(
-                    notes,
-                    "The source does not have these ACLs, which " + (link.getAdopt() ? "are deleted" : "stay")
-                            + " here: %s.",
-                    new AclSync(context, link)
-                            .onlyHere(acls).stream().map(AclSync::text).toList());
+            report.add(AclSync.run(context, link, admin.acls(), true));
         }
         if (link.getRegistry()) {
-            SchemaSync.Result schemas = new SchemaSync(context).run(link, admin.registry(), true);
-            errors.addAll(schemas.conflicts());
-            notes.addAll(schemas.unsupported());
+            report.add(new SchemaSync(context).run(link, admin.registry(), true));
         }
+        LinkViews views = new LinkViews(context, link);
         if (dryRun) {
             Lists.partition(plan.created(), LinkTable.ROWS_PER_CHANGE)
-                    .forEach(some -> topics.create(some, true, errors));
-        } else {
-            context.table().change((image, rows) -> {
-                requireFree(image, link.getName());
-                rows.put(LinkRows.linkKey(link.getName()), link);
-            });
-            errors.addAll(syncNow(topics));
+                    .forEach(some -> topics.create(some, true, report));
+            return views.current(source, plan, report);
         }
-        LinkInfo info = new LinkViews(context, link).current(source, errors);
-        notes.addAll(0, info.notes());
-        return new LinkInfo(info.spec(), info.sourceClusterId(), false, info.topics(), errors, notes);
+        replaced.forEach(this::delete);
+        context.table().change((image, rows) -> {
+            requireFree(image, link.getName());
+            rows.put(LinkRows.linkKey(link.getName()), link);
+        });
+        report.add(syncNow(topics));
+        if (discards) {
+            report.add(new CopyReset(context, link, source).discardDiverged(reports))
+                    .add(syncNow(topics));
+        }
+        return views.current(source, report);
+    }
+
+    /** A link that adopts topics takes the place of those without copies that have its name or its topics. */
+    private static List<String> replacedBy(LinkRow link, ClusterImage image) {
+        return LinkRows.links(image).stream()
+                .map(LinkRow::getName)
+                .filter(name -> link.getAdopt() && LinkRows.copies(image, name).isEmpty())
+                .filter(name -> LinkRows.topics(image, name).keySet().stream()
+                        .anyMatch(topic -> name.equals(link.getName()) || SourceView.selects(link, topic)))
+                .toList();
     }
 
     /** The change that comes before it is committed, and the next round repeats what fails here. */
-    private static List<String> syncNow(TopicSync topics) {
+    private static Report syncNow(TopicSync topics) {
         try {
             return topics.run();
         } catch (ProblemException e) {
-            return List.of(String.valueOf(e.getMessage()));
+            return Report.failure(e);
         }
     }
 
@@ -131,7 +147,7 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
     public LinkInfo update(String name, UnaryOperator<LinkRow.Builder> change, boolean retries) {
         context.table().changeLink(name, change);
         List<String> stopped = LinkRows.copies(context.image(), name).stream()
-                .filter(copy -> retries && !copy.isFollowing())
+                .filter(copy -> retries && !copy.isFollowing() && !copy.row().getIsRehearsal())
                 .map(TopicCopy::name)
                 .toList();
         for (List<String> some : Lists.partition(stopped, LinkTable.ROWS_PER_CHANGE)) {
@@ -146,7 +162,7 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                                             .build())));
         }
         return new LinkViews(context, LinkTable.require(context.image(), name))
-                .stored(reports.get().errors(name));
+                .stored(reports.get().of(name));
     }
 
     public void delete(String name) {
@@ -169,7 +185,8 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
     }
 
     /** Repeating it after a success changes nothing. */
-    public Promotion promote(String name, List<String> patterns, boolean acceptsLoss, boolean dryRun, int waitMs) {
+    public Promotion promote(
+            String name, List<String> patterns, boolean acceptsLoss, boolean isRehearsal, boolean dryRun, int waitMs) {
         ClusterImage image = context.table().latest();
         LinkRow link = LinkTable.require(image, name);
         Map<String, LinkedTopic> topics = new LinkViews(context, link).storedTopics();
@@ -182,15 +199,13 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         Promoter promoter = new Promoter(context, link, patterns, reports);
         if (Promoter.selected(image, link, patterns).isEmpty() && (acceptsLoss || !promoter.lacksCopies())) {
             topics.keySet().removeIf(topic -> !Wildcards.matches(patterns, topic));
-            List<String> notes = new ArrayList<>(List.of("The topics are promoted already."));
-            if (acceptsLoss) {
-                promoter.addSkipped(notes);
-            }
-            return new Promotion(List.copyOf(topics.values()), List.of(), notes);
+            Report report = new Report().note("promoted-already", "The topics are promoted already.", "");
+            report.add(acceptsLoss ? promoter.skippedTopics() : new Report());
+            return new Promotion(List.copyOf(topics.values()), List.of(), report.notes(), List.of(), report.findings());
         }
         return acceptsLoss
-                ? promoter.acceptingLoss(dryRun)
-                : withSource(() -> dryRun ? promoter.preview() : promoter.planned(waitMs));
+                ? promoter.acceptingLoss(isRehearsal, dryRun)
+                : withSource(() -> promoter.planned(dryRun, waitMs));
     }
 
     public Promotion promoteGroups(String name, List<String> groups, boolean dryRun, int waitMs) {
@@ -199,54 +214,12 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         return withSource(() -> promoter.groups(groups, dryRun, waitMs));
     }
 
-    /** Only if the source has the topics: otherwise the copies are the only records left. */
     public LinkInfo reset(String name, List<String> names) {
         LinkRow link = LinkTable.require(context.table().latest(), name);
         SourceView source =
                 withSource(() -> context.sources().ask(link, admin -> SourceView.read(context, link, admin)));
-        Map<String, TopicCopy> copies = Maps.uniqueIndex(LinkRows.copies(context.image(), name), TopicCopy::name);
-        List<TopicKey> keys = new ArrayList<>();
-        for (String topic : new TreeSet<>(names)) {
-            TopicCopy copy = copies.get(topic);
-            if (copy == null) {
-                throw new ProblemException(
-                        Fault.PRECONDITION_FAILED, "Topic '" + topic + "' is not a copy of link '" + name + "'.");
-            } else if (!source.topics().containsKey(topic) || !SourceView.selects(link, topic)) {
-                throw new ProblemException(
-                        Fault.PRECONDITION_FAILED,
-                        "Topic '" + topic + "' would not be copied again, since the source does not have it or the link"
-                                + " no longer selects it. Promote or delete it.");
-            }
-            // a promotion in the meantime changes the index
-            keys.add(new TopicKey(
-                    Optional.empty(),
-                    Optional.of(copy.topic().id()),
-                    Optional.of(copy.topic().changedIndex())));
-        }
-        requireNoOwnOffsets(
-                link,
-                copies.values().stream()
-                        .filter(copy -> names.contains(copy.name())
-                                && source.of(copy.name(), copy.row()).isPresent())
-                        .toList());
-        context.platform()
-                .metadata()
-                .topics()
-                .deleteTopics(keys, false, LinkTable.TIMEOUT_MS)
-                .join()
-                .outcomes()
-                .forEach(ProblemException::valueOrThrow);
+        new CopyReset(context, link, source).reset(names);
         return new LinkViews(context, link).current(source, syncNow(new TopicSync(context, link, source)));
-    }
-
-    private void requireNoOwnOffsets(LinkRow link, List<TopicCopy> copies) {
-        List<String> groups = new GroupSync(context, link, copies, Map.of()).withOwnOffsets();
-        if (!groups.isEmpty()) {
-            throw new ProblemException(
-                    Fault.PRECONDITION_FAILED,
-                    "These groups read the copies here, and would lose their offsets: " + Sentences.list(groups)
-                            + ". Stop them, note and delete their offsets, and set these again after the reset.");
-        }
     }
 
     private static <T> T withSource(Supplier<T> call) {

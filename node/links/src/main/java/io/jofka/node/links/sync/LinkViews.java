@@ -1,14 +1,17 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.base.Strings;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkSpec;
 import io.jofka.api.model.LinkedTopic;
 import io.jofka.node.common.Wildcards;
+import io.jofka.node.links.kafka.SourceAdmin;
+import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
-import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
@@ -23,16 +26,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a link for its callers. */
 record LinkViews(LinkContext context, LinkRow link) {
     /** From the metadata alone. */
-    LinkInfo stored(List<String> errors) {
+    LinkInfo stored(Report report) {
         SortedMap<String, LinkedTopic> topics = storedTopics();
         skipped()
                 .forEach((name, partitions) ->
                         topics.put(name, new LinkedTopic(name, "skipped", partitions, null, null, null)));
-        return info(topics.values(), errors, List.of());
+        return info(topics.values(), report);
     }
 
     /** The partition counts of the selected topics that had no copy in the last round, and still have none. */
@@ -45,24 +49,28 @@ record LinkViews(LinkContext context, LinkRow link) {
     }
 
     /** With the lag, and the topics that it does not copy yet. */
-    LinkInfo current(SourceView source, List<String> errors) {
+    LinkInfo current(SourceView source, Report report) {
+        return current(source, NewTopics.plan(context, link, source), report);
+    }
+
+    LinkInfo current(SourceView source, NewTopics plan, Report found) {
         SortedMap<String, LinkedTopic> topics = storedTopics();
         ClusterImage image = context.image();
         List<TopicCopy> copies = LinkRows.copies(image, link.getName());
         var local = context.offsetsOf(copies);
         for (TopicCopy copy : copies) {
             source.of(copy.name(), copy.row())
-                    .filter(_ -> copy.row().getState() != LinkedTopicRow.State.DIVERGED)
+                    .filter(_ -> copy.row().getState() != LinkedTopicRow.State.DIVERGED
+                            && !copy.row().getIsRehearsal())
                     .flatMap(
                             topic -> source.lag(topic, copy.topic().partitions().size(), local))
                     .ifPresent(lag -> topics.computeIfPresent(copy.name(), (_, known) -> withLag(known, lag)));
         }
-        LinkRows.topics(image, link.getName())
-                .forEach((name, row) -> source.writtenSince(name, row)
-                        .filter(_ -> row.getState() == LinkedTopicRow.State.PROMOTED)
-                        .ifPresent(lag -> topics.computeIfPresent(
-                                name, (_, known) -> promoted(known, lag, source.writtenFrom(name, row)))));
-        NewTopics plan = NewTopics.plan(context, link, source);
+        LinkRows.topics(image, link.getName()).forEach((name, row) -> {
+            if (row.getState() == LinkedTopicRow.State.PROMOTED && !row.getIsRehearsal()) {
+                topics.computeIfPresent(name, (_, known) -> promoted(known, row, source));
+            }
+        });
         for (SourceTopic topic : plan.planned()) {
             String detail = plan.adopted().containsKey(topic) ? "It exists here, and becomes read-only." : null;
             Long lag = source.lag(topic, 0, Map.of()).orElse(null);
@@ -73,34 +81,81 @@ record LinkViews(LinkContext context, LinkRow link) {
         plan.skipped().forEach((name, reason) -> {
             SourceTopic topic = Objects.requireNonNull(source.topics().get(name));
             Long lag = source.lag(topic, 0, Map.of()).orElse(null);
-            // clients may have created it here after a failover, and then it must not be deleted
-            String detail = hasPromoted && LinkTables.row(image, name).isEmpty()
-                    ? "Only the source has its records, from the first offset. The topic here is another one. It would be copied if you deleted it here, with its records."
-                    : reason;
-            topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, detail));
+            String sourceOnly = hasPromoted && LinkTables.row(image, name).isEmpty()
+                    ? ranges(topic, source.writtenFrom(name, LinkedTopicRow.getDefaultInstance()), source)
+                    : null;
+            topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, reason, sourceOnly));
         });
-        List<String> notes = new ArrayList<>();
-        Sentences.addIfAny(
-                notes,
+        Report report = new Report();
+        report.error(
+                "no-leader",
+                "These partitions of the source have no leader: %s.",
+                "Start its brokers.",
+                SourceAdmin.partitions(source.topics().values()).stream()
+                        .filter(one -> hasPromoted && !source.ends().containsKey(one))
+                        .toList());
+        report.note(
+                "no-match",
                 "The link's user sees no topic of the source that matches %s.",
+                "",
                 link.getTopicsList().stream()
                         .filter(pattern -> source.topics().keySet().stream()
                                 .noneMatch(name -> Wildcards.matches(List.of(pattern), name)))
                         .toList());
-        Sentences.addIfAny(
-                notes,
+        report.note(
+                "topic-only-here",
                 "The source does not have these selected topics, which stay writable here: %s.",
+                "",
                 image.topics().stream()
                         .map(TopicImage::name)
                         .filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name))
                         .sorted()
                         .toList());
-        return info(topics.values(), errors, notes);
+        return info(topics.values(), report.add(found));
     }
 
-    private static LinkedTopic promoted(LinkedTopic topic, long lag, List<String> from) {
-        String detail = from.isEmpty() ? null : "Only the source has " + String.join(", ", from) + ".";
-        return new LinkedTopic(topic.name(), topic.state(), topic.partitions(), lag, null, detail);
+    /** With what only the source has. */
+    private static LinkedTopic promoted(LinkedTopic topic, LinkedTopicRow row, SourceView source) {
+        SourceTopic there = source.topics().get(topic.name());
+        if (there == null) {
+            return topic;
+        }
+        boolean isSame = there.hasId(row.getSourceTopicId());
+        SortedMap<Integer, Long> from = source.writtenFrom(topic.name(), row);
+        List<String> places = new ArrayList<>();
+        from.replaceAll((number, end) -> {
+            long first = isSame ? row.getAbortedFromOrDefault(number, end) : end;
+            places.add("partition " + number + " from offset " + first
+                    + (first < end
+                            ? " (up to offset " + (end - 1) + ", only the transactions that were aborted here)"
+                            : ""));
+            return first;
+        });
+        String detail = (isSame ? row.getDetail() : "The source has another topic of this name.")
+                + (places.isEmpty() ? "" : " Only the source has " + String.join(", ", places) + ".");
+        Long lag = source.writtenSince(topic.name(), row).orElse(null);
+        return new LinkedTopic(
+                topic.name(),
+                topic.state(),
+                topic.partitions(),
+                lag,
+                null,
+                Strings.emptyToNull(detail.strip()),
+                ranges(there, from, source));
+    }
+
+    /** Such as 0:17-29,1:20-25, without what the source has deleted; null if there are none. */
+    private static @Nullable String ranges(SourceTopic topic, SortedMap<Integer, Long> from, SourceView source) {
+        List<String> ranges = new ArrayList<>();
+        for (SourcePartition one : topic.partitions()) {
+            long end = source.ends().getOrDefault(one, 0L);
+            long first = Math.max(
+                    from.getOrDefault(one.number(), end), source.starts().getOrDefault(one, 0L));
+            if (first < end) {
+                ranges.add(one.number() + ":" + first + "-" + (end - 1));
+            }
+        }
+        return Strings.emptyToNull(String.join(",", ranges));
     }
 
     private static LinkedTopic withLag(LinkedTopic topic, long lag) {
@@ -122,7 +177,7 @@ record LinkViews(LinkContext context, LinkRow link) {
                         name,
                         new LinkedTopic(
                                 name,
-                                TopicCopy.word(row.getState()),
+                                TopicCopy.word(row),
                                 row.getPartitions(),
                                 null,
                                 completeMs == 0 ? null : Instant.ofEpochMilli(completeMs),
@@ -132,7 +187,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         return topics;
     }
 
-    private LinkInfo info(Collection<LinkedTopic> topics, List<String> errors, List<String> notes) {
+    private LinkInfo info(Collection<LinkedTopic> topics, Report report) {
         LinkSpec spec = new LinkSpec(
                 link.getName(),
                 link.getTopicsList(),
@@ -142,7 +197,19 @@ record LinkViews(LinkContext context, LinkRow link) {
                 link.getAdopt(),
                 link.getBytesPerSecond(),
                 link.getReplicationFactor() > 0 ? link.getReplicationFactor() : null,
-                link.getConfigsMap());
-        return new LinkInfo(spec, link.getSourceClusterId(), link.getPaused(), List.copyOf(topics), errors, notes);
+                link.getConfigsMap(),
+                link.getIsStandby() ? "standby" : "migration",
+                link.getExcludeList(),
+                null);
+        return new LinkInfo(
+                spec,
+                link.getSourceClusterId(),
+                link.getPaused(),
+                List.copyOf(topics),
+                report.errors(),
+                report.notes(),
+                link.getIsFinished(),
+                report.firstChanges(),
+                report.findings());
     }
 }

@@ -3,6 +3,7 @@ package io.jofka.node.links.sync;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
@@ -28,18 +29,36 @@ import java.util.stream.Stream;
  */
 record NewTopics(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted, SortedMap<String, String> skipped) {
     static NewTopics plan(LinkContext context, LinkRow link, SourceView source) {
+        return plan(context, link, source, List.of());
+    }
+
+    /** @param replaced links that count as deleted */
+    static NewTopics plan(LinkContext context, LinkRow link, SourceView source, List<String> replaced) {
         ClusterImage image = context.image();
+        boolean isInUse = !replaced.contains(link.getName()) && LinkRows.hasPromoted(image, link.getName());
         NewTopics plan = new NewTopics(new ArrayList<>(), new LinkedHashMap<>(), new TreeMap<>());
         for (SourceTopic topic : source.topics().values()) {
             Optional<TopicImage> local = image.topic(topic.name());
-            Optional<LinkedTopicRow> row = LinkTables.row(image, topic.name());
+            Optional<LinkedTopicRow> row =
+                    LinkTables.row(image, topic.name()).filter(known -> !replaced.contains(known.getLink()));
+            // on the way back, the source has copies of the topics that were created here
             boolean isNew = SourceView.selects(link, topic.name())
+                    && !(isInUse && source.copies().contains(topic.name()))
                     && row.filter(known -> isSettled(known, image)).isEmpty();
             if (row.isPresent() && !row.get().getLink().equals(link.getName())) {
                 plan.skipped.put(
                         topic.name(),
                         "It belongs to link " + row.get().getLink()
                                 + ". Delete that link once all its topics are promoted.");
+            } else if (isNew && isInUse && local.isPresent()) {
+                // clients may have created it here after the promotion, and then it must not be deleted
+                plan.skipped.put(
+                        topic.name(),
+                        "Only the source has its records, from the first offset. The topic here is another one.");
+            } else if (isNew && link.getIsFinished()) {
+                plan.skipped.put(
+                        topic.name(),
+                        "The source has got it since the link has finished. Resume the link to have it copied.");
             } else if (isNew && local.isEmpty()) {
                 plan.created.add(topic);
             } else if (isNew) {
@@ -54,7 +73,7 @@ record NewTopics(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted
 
     /** A copy that was deleted here is copied again. A promoted topic never is. */
     static boolean isSettled(LinkedTopicRow row, ClusterImage image) {
-        return row.getState() == LinkedTopicRow.State.PROMOTED
+        return (row.getState() == LinkedTopicRow.State.PROMOTED && !row.getIsRehearsal())
                 || image.topic(UUID.fromString(row.getTopicId())).isPresent();
     }
 

@@ -1,15 +1,17 @@
 package io.jofka.node.links.sync;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.proto.FindingRow;
 import io.jofka.node.links.proto.LinkReport;
 import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.proto.PartitionNumbers;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.server.Platform;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +48,37 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
         return new NodeReports(reports);
     }
 
-    List<String> errors(String link) {
-        List<String> errors = new ArrayList<>();
-        byNode.forEach((node, report) -> report.ifPresentOrElse(
-                known -> of(known, link).getErrorsList().stream()
-                        .distinct()
-                        .forEach(error -> errors.add("Node " + node + ": " + error)),
-                () -> errors.add("Node " + node + " does not answer.")));
-        return errors;
+    /** What the nodes have found when they last copied. */
+    Report of(String link) {
+        Report all = new Report();
+        byNode.forEach((node, report) -> report.map(known -> of(known, link))
+                .ifPresentOrElse(
+                        known -> {
+                            known.getErrorsList().stream()
+                                    .distinct()
+                                    .forEach(error -> all.error("copy-failed", "Node " + node + ": " + error, ""));
+                            known.getFindingsList()
+                                    .forEach(row -> all.findings()
+                                            .add(new Finding(
+                                                    row.getSeverity(),
+                                                    row.getCode(),
+                                                    row.getSubject(),
+                                                    (row.getSeverity().equals("error") ? "Node " + node + ": " : "")
+                                                            + row.getMessage(),
+                                                    row.getRemedy())));
+                        },
+                        () -> all.error("node-unavailable", "Node " + node + " does not answer.", "")));
+        return all;
+    }
+
+    public static FindingRow row(Finding finding) {
+        return FindingRow.newBuilder()
+                .setSeverity(finding.severity())
+                .setCode(finding.code())
+                .setSubject(finding.subject())
+                .setMessage(finding.message())
+                .setRemedy(finding.remedy())
+                .build();
     }
 
     /** Whether a node is committing offsets of groups for the link, or does not say. */

@@ -6,9 +6,8 @@ import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
-import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +31,13 @@ record OffsetSnapshot(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Map<SourcePartition, Long> ends,
         Set<SourcePartition> unrelated) {
-    static final String NO_LEADER =
-            "The offsets of groups are not copied while a partition of the source has no leader.";
+    static Report noLeader() {
+        return new Report()
+                .error(
+                        "no-leader",
+                        "The offsets of groups are not copied while a partition of the source has no leader.",
+                        "Start its brokers.");
+    }
 
     /** Empty if a partition of the source does not answer. */
     static Optional<OffsetSnapshot> take(
@@ -49,8 +53,7 @@ record OffsetSnapshot(
                 .flatMap(copy -> source.of(copy.name(), copy.row()).stream())
                 .toList();
         Map<SourcePartition, Long> ends = admin.ends(topics, false);
-        return ends.size()
-                        < topics.stream().mapToInt(SourceTopic::partitionCount).sum()
+        return ends.size() < SourceAdmin.partitions(topics).size()
                 ? Optional.empty()
                 : Optional.of(new OffsetSnapshot(takenMs, ids(copies), offsets, ends, unrelated));
     }
@@ -97,14 +100,18 @@ record OffsetSnapshot(
     }
 
     /** Says why the offsets cannot be copied yet; empty if they can. */
-    List<String> obstacles(Map<SourcePartition, PartitionOffsets> local) {
-        List<String> obstacles = new ArrayList<>();
-        Sentences.addIfAny(
-                obstacles, "The offsets of groups wait until these partitions have caught up: %s.", behind(local));
-        Sentences.addIfAny(
-                obstacles,
-                "The offsets of groups wait for open transactions in %s. From Kafka 3.0 on, the link need not wait if its user may describe all transactional ids.",
+    Report obstacles(Map<SourcePartition, PartitionOffsets> local) {
+        Report report = new Report();
+        report.error(
+                "copy-behind",
+                "The offsets of groups wait until these partitions have caught up: %s.",
+                "",
+                behind(local));
+        report.error(
+                "open-transaction",
+                "The offsets of groups wait for open transactions in %s.",
+                "From Kafka 3.0 on, the link need not wait if its user may describe all transactional ids.",
                 heldByTransactions(local));
-        return obstacles;
+        return report;
     }
 }

@@ -6,7 +6,7 @@ import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
-import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Progress {
     private static final long STORE_PERIOD_MS = 30_000;
 
     private static final int MAX_SKIPPED = 100;
-    private static final int MAX_ERROR_CHARS = 500;
+    private static final int MAX_ERROR_CHARS = 1_000;
 
     /** The ends that the source had at a time. */
     private record Target(long ms, List<Long> ends) {}
@@ -93,20 +93,28 @@ final class Progress {
     }
 
     /** A failover must name what was not copied before the source was lost. Changing texts are stored only now and then. */
-    void storeErrors(List<String> found) {
-        List<String> errors = found.stream()
-                .limit(Sentences.MAX_ITEMS)
-                .map(error -> Ascii.truncate(error, MAX_ERROR_CHARS, "..."))
-                .toList();
-        List<String> stored = LinkRows.progress(context.image(), link).getErrorsList();
+    void storeFindings(Report found) {
+        List<String> errors = cut(found.errors());
+        List<String> notes = cut(found.notes());
+        ProgressRow stored = LinkRows.progress(context.image(), link);
         long nowMs = context.wallMs();
-        if (errors.size() != stored.size()
-                || (!errors.equals(stored) && Math.abs(nowMs - errorsStoredMs) >= STORE_PERIOD_MS)) {
+        boolean isEqual = errors.equals(stored.getErrorsList()) && notes.equals(stored.getNotesList());
+        if (errors.size() != stored.getErrorsCount()
+                || notes.size() != stored.getNotesCount()
+                || (!isEqual && Math.abs(nowMs - errorsStoredMs) >= STORE_PERIOD_MS)) {
             update(row -> row.setErrorsSinceMs(row.getErrorsCount() == 0 ? nowMs : row.getErrorsSinceMs())
                     .clearErrors()
-                    .addAllErrors(errors));
+                    .addAllErrors(errors)
+                    .clearNotes()
+                    .addAllNotes(notes));
             errorsStoredMs = nowMs;
         }
+    }
+
+    private static List<String> cut(List<String> texts) {
+        return texts.stream()
+                .map(text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."))
+                .toList();
     }
 
     private void update(UnaryOperator<ProgressRow.Builder> change) {

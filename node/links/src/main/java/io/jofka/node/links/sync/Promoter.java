@@ -9,10 +9,9 @@ import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
-import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
-import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
@@ -20,15 +19,14 @@ import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -43,6 +41,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
 
     /** How long the response waits for the leaders of the promoted topics. */
     private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final String REHEARSAL = "It is writable, and is not copied until it is reset.";
 
     static List<TopicCopy> selected(ClusterImage image, LinkRow link, List<String> patterns) {
         return LinkRows.copies(image, link.getName()).stream()
@@ -68,127 +69,121 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                         .toList();
     }
 
-    void addSkipped(List<String> notes) {
-        Sentences.addIfAny(
-                notes,
+    /** Names what a failover leaves behind. */
+    Report skippedTopics() {
+        Report report = new Report();
+        report.note(
+                "topic-skipped",
                 "These topics were never copied, so none of their records at the source are here: %s.",
+                "",
                 skipped());
-    }
-
-    /** Names what a planned promotion would wait for. */
-    Promotion preview() {
-        return context.sources().ask(link, source -> {
-            PromotionCheck check = check(source);
-            List<String> notes = notes(source, check);
-            check.obstacles()
-                    .addAll(new GroupSync(context, link, check.copies(), check.local())
-                            .run(check.offsets(), GroupSync.Mode.FOLLOW, true)
-                            .errors());
-            check.obstacles().addAll(new RemainingOffsets(context, link, source).copy(check, true));
-            if (link.getRegistry()) {
-                addSchemas(source, true, check.obstacles(), notes);
-            }
-            return report(check.copies(), check.obstacles(), notes);
-        });
+        return report;
     }
 
     /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
-    Promotion planned(int waitMs) {
-        return repeat(waitMs, this::attempt);
+    Promotion planned(boolean dryRun, int waitMs) {
+        return repeat(dryRun, waitMs, this::attempt);
     }
 
     /** Moves only these groups, once they have stopped at the source. */
     Promotion groups(List<String> groups, boolean dryRun, int waitMs) {
-        if (dryRun) {
-            return context.sources()
-                    .ask(link, source -> new GroupPromoter(context, link, groups, source).attempt(Optional.empty()));
-        }
-        return repeat(waitMs, (source, announcement, obstacles) -> {
+        return repeat(dryRun, waitMs, (source, announcement) -> {
             // while a round commits, a dry run still names the other obstacles
-            boolean mayCommit = !isRoundCommitting(announcement, obstacles);
-            Promotion result = new GroupPromoter(context, link, groups, source)
-                    .attempt(mayCommit ? Optional.of(announcement) : Optional.empty());
-            obstacles.addAll(result.obstacles());
-            return Optional.of(result).filter(_ -> obstacles.isEmpty());
+            Report report = awaitRound(announcement);
+            return result(
+                    List.of(),
+                    report.add(new GroupPromoter(context, link, groups, source)
+                            .attempt(announcement.filter(_ -> !report.hasErrors()))));
         });
     }
 
-    private interface Attempt {
-        /** Empty if there are obstacles. */
-        Optional<Promotion> run(SourceAdmin source, Announcement announcement, List<String> obstacles);
-    }
-
-    private Promotion repeat(int waitMs, Attempt attempt) {
+    /** @param attempt changes nothing without an announcement, and promotes nothing if its result has obstacles */
+    private Promotion repeat(
+            boolean dryRun, int waitMs, BiFunction<SourceAdmin, Optional<Announcement>, Promotion> attempt) {
+        if (dryRun) {
+            return context.sources().ask(link, source -> attempt.apply(source, Optional.empty()));
+        }
         long deadlineNanos = nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         try (Announcement announcement = new Announcement(context, link.getName(), context.wallMs() + waitMs)) {
             announcement.renew();
             return context.sources().ask(link, source -> {
-                List<String> obstacles = new ArrayList<>();
+                Promotion result;
                 do {
-                    obstacles.clear();
-                    Optional<Promotion> done = attempt.run(source, announcement, obstacles);
-                    if (done.isPresent()) {
-                        return done.get();
-                    }
-                } while (pause(deadlineNanos));
-                throw new ProblemException(
-                        Fault.PRECONDITION_FAILED, "Nothing was promoted. " + String.join(" ", obstacles));
+                    result = attempt.apply(source, Optional.of(announcement));
+                } while (!result.obstacles().isEmpty() && pause(deadlineNanos));
+                if (!result.obstacles().isEmpty()) {
+                    throw new ProblemException(
+                            Fault.PRECONDITION_FAILED, "Nothing was promoted. " + String.join(" ", result.obstacles()));
+                }
+                return result;
             });
         }
     }
 
-    private Optional<Promotion> attempt(SourceAdmin source, Announcement announcement, List<String> obstacles) {
+    /** The steps of a planned promotion. The first one with an error ends it, while a dry run plans all of them. */
+    private Promotion attempt(SourceAdmin source, Optional<Announcement> announcement) {
+        boolean dryRun = announcement.isEmpty();
         PromotionCheck check = check(source);
-        obstacles.addAll(check.obstacles());
-        if (!obstacles.isEmpty()) {
-            return Optional.empty();
+        Report report = check.report();
+        List<Supplier<Report>> steps = List.of(
+                () -> new LinkNotes(context, link).of(source, check.sourceTopics()),
+                () -> link.getAcls() ? AclSync.run(context, link, source.acls(), dryRun) : new Report(),
+                () -> link.getRegistry() ? new SchemaSync(context).run(link, source.registry(), dryRun) : new Report(),
+                () -> awaitRound(announcement),
+                () -> new GroupSync(context, link, source, check.copies(), false)
+                        .run(check.offsets(), GroupSync.ALL_SAFE, dryRun),
+                () -> copyRemainingOffsets(source, check, dryRun),
+                () -> dryRun || check.isConfirmedBy(check(source))
+                        ? new Report()
+                        : new Report()
+                                .error(
+                                        "source-in-use",
+                                        "Clients are still writing or committing at the source.",
+                                        "Stop them."));
+        for (Supplier<Report> step : steps) {
+            if (dryRun || !report.hasErrors()) {
+                report.add(step.get());
+            }
         }
-        List<String> notes = notes(source, check);
-        AclSync acls = new AclSync(context, link);
-        if (acls.isActive()) {
-            obstacles.addAll(acls.run(source.acls()));
+        addChange(check.copies(), false, report);
+        if (!dryRun && !report.hasErrors()) {
+            promote(check.copies(), check.local(), false, announcement.get()::require, report);
         }
-        if (link.getRegistry()) {
-            addSchemas(source, false, obstacles, notes);
-        }
-        if (!obstacles.isEmpty() || isRoundCommitting(announcement, obstacles)) {
-            return Optional.empty();
-        }
-        GroupSync sync = new GroupSync(context, link, check.copies(), check.local());
-        GroupSync.Result groups = sync.run(check.offsets(), GroupSync.Mode.FOLLOW, false);
-        obstacles.addAll(groups.errors());
-        obstacles.addAll(sync.deleteObsolete(source, check.offsets(), GroupSync.Mode.FOLLOW));
-        Sentences.addIfAny(notes, "These groups have read here, and keep their own offsets: %s.", groups.kept());
-        if (obstacles.isEmpty()) {
-            obstacles.addAll(new RemainingOffsets(context, link, source).copy(check, false));
-        }
-        if (obstacles.isEmpty() && !check.isConfirmedBy(check(source))) {
-            obstacles.add("Clients are still writing or committing at the source.");
-        }
-        if (!obstacles.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(promote(check.copies(), check.local(), notes, announcement::require));
+        return result(check.copies(), report);
     }
 
-    private boolean isRoundCommitting(Announcement announcement, List<String> obstacles) {
-        announcement.renew();
-        boolean isCommitting = reports.get().mayBeCommitting(link.getName());
-        if (isCommitting) {
-            obstacles.add("A node is still copying offsets of groups, or does not answer.");
-        }
-        return isCommitting;
+    private Report awaitRound(Optional<Announcement> announcement) {
+        announcement.ifPresent(Announcement::renew);
+        return announcement.isPresent() && reports.get().mayBeCommitting(link.getName())
+                ? new Report()
+                        .error("node-unavailable", "A node is still copying offsets of groups, or does not answer.", "")
+                : new Report();
     }
 
-    private void addSchemas(SourceAdmin source, boolean dryRun, List<String> obstacles, List<String> notes) {
-        SchemaSync.Result schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
-        schemas.conflicts().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
-        if (!schemas.conflicts().isEmpty()) {
-            obstacles.add(
-                    "A version that only this cluster has can be removed with 'jofka schema delete SUBJECT --version N',"
-                            + " and then the same with --permanent. Records with its id then cannot be decoded, so first import it under another subject with that id.");
+    /** An application whose results are promoted may read other copies, and would write its last results again if its offsets were a round old. */
+    private Report copyRemainingOffsets(SourceAdmin source, PromotionCheck check, boolean dryRun) {
+        List<TopicCopy> copies = LinkRows.copies(context.image(), link.getName()).stream()
+                .filter(copy -> copy.isFollowing() && !Wildcards.matches(patterns, copy.name()))
+                .toList();
+        if (copies.isEmpty() || link.getGroupsCount() == 0) {
+            return new Report();
         }
-        notes.addAll(schemas.unsupported());
+        Optional<OffsetSnapshot> snapshot = OffsetSnapshot.take(context, link, source, check.source(), copies);
+        if (snapshot.isEmpty()) {
+            return OffsetSnapshot.noLeader();
+        }
+        long deadlineNanos = nanos() + CATCH_UP_NANOS;
+        GroupSync groups;
+        do {
+            groups = new GroupSync(context, link, source, copies, false);
+            if (PromotionCheck.within(groups.copies().keySet(), snapshot.get().offsets())
+                    .isEmpty()) {
+                return new Report();
+            } else if (snapshot.get().isReached(groups.local())) {
+                return groups.run(snapshot.get().offsets(), GroupSync.ALL_SAFE, dryRun);
+            }
+        } while (pause(deadlineNanos));
+        return snapshot.get().obstacles(groups.local());
     }
 
     private PromotionCheck check(SourceAdmin source) {
@@ -196,60 +191,46 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 context, LinkTable.require(context.table().latest(), link.getName()), patterns, source, reports.get());
     }
 
-    private List<String> notes(SourceAdmin source, PromotionCheck check) {
-        List<String> notes = new LinkNotes(context, link).of(source, check.sourceTopics());
-        AclSync acls = new AclSync(context, link);
-        if (acls.isActive() && acls.hasPromoted()) {
-            acls.addDifferences(source.acls(), notes);
-        }
-        return notes;
-    }
-
     /** Promotes what is here, without asking the source. */
-    Promotion acceptingLoss(boolean dryRun) {
+    Promotion acceptingLoss(boolean isRehearsal, boolean dryRun) {
         List<TopicCopy> copies = selected(context.image(), link, patterns);
         var local = context.offsetsOf(copies);
-        ProgressRow progress = LinkRows.progress(context.image(), link.getName());
-        Map<Long, List<String>> byTime = new TreeMap<>();
-        copies.forEach(
-                copy -> byTime.computeIfAbsent(LinkRows.completeUntilMs(progress, copy.name()), _ -> new ArrayList<>())
-                        .add(copy.name()));
-        List<String> notes = new ArrayList<>();
-        addSkipped(notes);
-        if (progress.getErrorsCount() > 0) {
-            notes.add("The link has had errors since " + Instant.ofEpochMilli(progress.getErrorsSinceMs())
-                    + ", so what they name may be older, or missing. " + String.join(" ", progress.getErrorsList()));
+        Report report = skippedTopics()
+                .add(FailoverLosses.of(copies, local, LinkRows.progress(context.image(), link.getName())))
+                .add(new LinkNotes(context, link).general());
+        addChange(copies, isRehearsal, report);
+        if (!dryRun) {
+            promote(copies, local, isRehearsal, _ -> {}, report);
         }
-        byTime.forEach((ms, names) -> notes.add(
-                ms == 0
-                        ? "These copies are not known to have ever had all records of the source: "
-                                + Sentences.list(names) + "."
-                        : "Records that the source got after " + Instant.ofEpochMilli(ms) + " may be missing in "
-                                + Sentences.list(names) + "."));
-        Sentences.addIfAny(
-                notes,
-                "Open transactions are aborted in %s. Other partitions may have committed them.",
-                local.entrySet().stream()
-                        .filter(one -> one.getValue().lastStableOffset()
-                                < one.getValue().highWatermark())
-                        .map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")")
-                        .sorted()
-                        .toList());
-        String copied = progress.getOffsetsMs() == 0
-                ? "were copied last"
-                : "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
-        notes.add("Groups continue at the offsets that " + copied
-                + ", so they may read records again. Where a group has none, its auto.offset.reset decides.");
-        notes.addAll(new LinkNotes(context, link).general());
-        return dryRun ? report(copies, List.of(), notes) : promote(copies, local, notes, _ -> {});
+        return result(copies, report);
     }
 
-    private Promotion promote(
+    private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
+        report.change(
+                "Make these topics writable: %s.",
+                copies.stream().map(TopicCopy::name).toList());
+        if (isRehearsal) {
+            report.note(
+                    "rehearsal",
+                    "These topics are not copied until the rehearsal ends.",
+                    "End it with 'jofka link reset'.");
+        } else if (copies.size()
+                == LinkRows.copies(context.image(), link.getName()).size()) {
+            report.note("link-finished", "No copy is left, so from now on the link only watches its source.", "");
+        } else if (link.getAcls() && !link.getIsStandby()) {
+            report.note(
+                    "acls-held-back",
+                    "From now on, the link copies only changes of ACLs that restrict the access to topics that are not promoted.",
+                    "If this cluster is a standby, give the link that purpose.");
+        }
+    }
+
+    private void promote(
             List<TopicCopy> copies,
             Map<SourcePartition, PartitionOffsets> local,
-            List<String> notes,
-            Consumer<ClusterImage> precondition) {
-        boolean copiedAcls = new AclSync(context, link).isActive();
+            boolean isRehearsal,
+            Consumer<ClusterImage> precondition,
+            Report report) {
         context.table().change((image, rows) -> {
             precondition.accept(image);
             for (TopicCopy copy : copies) {
@@ -259,28 +240,33 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                         .orElseThrow(() -> new ProblemException(
                                 Fault.PRECONDITION_FAILED,
                                 "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile."));
+                LinkedTopicRow.Builder promoted = row.toBuilder().setIsRehearsal(isRehearsal);
+                if (row.getState() != LinkedTopicRow.State.PROMOTED) {
+                    promoted.setState(LinkedTopicRow.State.PROMOTED)
+                            .clearConfigs()
+                            .addAllPromotedEnds(ends(copy, local))
+                            .putAllAbortedFrom(openTransactions(copy, local));
+                }
+                // the end of a copy that has diverged does not tell which records it lacks
+                String detail =
+                        row.getState() == LinkedTopicRow.State.DIVERGED ? "It had diverged. " + row.getDetail() : "";
                 rows.put(
                         LinkRows.topicKey(copy.name()),
-                        row.toBuilder()
-                                .setState(LinkedTopicRow.State.PROMOTED)
-                                .clearDetail()
-                                .clearConfigs()
-                                .clearPromotedEnds()
-                                .addAllPromotedEnds(ends(copy, local))
-                                .clearAbortedFrom()
-                                .putAllAbortedFrom(openTransactions(copy, local))
+                        promoted.setDetail(isRehearsal ? REHEARSAL : detail).build());
+            }
+            if (!isRehearsal && LinkRows.copies(image, link.getName()).size() == copies.size()) {
+                rows.put(
+                        LinkRows.linkKey(link.getName()),
+                        LinkTable.require(image, link.getName()).toBuilder()
+                                .setIsFinished(true)
                                 .build());
             }
         });
-        if (copiedAcls) {
-            notes.add(
-                    new AclSync(context, link).isActive()
-                            ? "From now on, the link copies only changes of ACLs that restrict the access to topics that are not promoted."
-                            : "From now on, the link copies no changes of ACLs.");
-        }
-        Sentences.addIfAny(
-                notes, "These topics accept records once their partitions have leaders: %s.", awaitLeaders(copies));
-        return report(copies, List.of(), notes);
+        report.note(
+                "no-leader",
+                "These topics accept records once their partitions have leaders: %s.",
+                "",
+                awaitLeaders(copies));
     }
 
     private static Map<Integer, Long> openTransactions(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
@@ -317,14 +303,16 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         return waiting.stream().map(TopicImage::name).toList();
     }
 
-    private Promotion report(List<TopicCopy> copies, List<String> obstacles, List<String> notes) {
+    private Promotion result(List<TopicCopy> copies, Report report) {
         Map<String, LinkedTopic> views = new LinkViews(context, link).storedTopics();
         return new Promotion(
                 copies.stream()
                         .flatMap(copy -> Optional.ofNullable(views.get(copy.name())).stream())
                         .toList(),
-                obstacles,
-                notes);
+                report.errors(),
+                report.notes().stream().distinct().toList(),
+                report.firstChanges(),
+                report.findings().stream().distinct().toList());
     }
 
     /** Returns false if the time is up. */

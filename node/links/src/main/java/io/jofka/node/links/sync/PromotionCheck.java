@@ -1,16 +1,17 @@
 package io.jofka.node.links.sync;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,14 +22,16 @@ import java.util.stream.Collectors;
  * One comparison of copies with their source, before a planned promotion.
  *
  * @param offsets of the selected groups in these topics
- * @param obstacles empty if the copies equal the source, and nothing there is about to change
+ * @param report has no error if the copies equal the source, and nothing there is about to change
  */
 record PromotionCheck(
         List<TopicCopy> copies,
         SourceView source,
         Map<SourcePartition, PartitionOffsets> local,
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
-        List<String> obstacles) {
+        Report report) {
+
+    private static final String WAIT = "Wait for the link.";
 
     static PromotionCheck run(
             LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin, NodeReports reports) {
@@ -38,41 +41,58 @@ record PromotionCheck(
         List<SourceAdmin.Group> groups =
                 link.getGroupsCount() == 0 ? List.of() : admin.groups(GroupSync.selection(link));
         PromotionCheck check = new PromotionCheck(
-                copies,
-                source,
-                context.offsetsOf(copies),
-                within(names, admin.offsets(groups, false)),
-                new ArrayList<>());
+                copies, source, context.offsetsOf(copies), within(names, admin.offsets(groups, false)), new Report());
         if (link.getPaused()) {
-            check.obstacles.add("The link is paused.");
+            check.report.error("link-paused", "The link is paused.", "Resume it.");
         }
         NewTopics plan = NewTopics.plan(context, link, source);
         plan.skipped().entrySet().stream()
                 .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
                 .limit(Sentences.MAX_ITEMS)
-                .forEach(topic -> check.obstacles.add("Topic " + topic.getKey() + " is not copied. " + topic.getValue()
-                        + " To promote without it, name the other topics."));
-        check.add(
+                .forEach(topic -> check.report
+                        .findings()
+                        .add(Finding.error(
+                                "topic-skipped",
+                                topic.getKey(),
+                                "Topic " + topic.getKey() + " is not copied. " + topic.getValue(),
+                                "To promote without it, exclude it from the link, or name the other topics.")));
+        check.report.error(
+                "copy-behind",
                 "These topics are not copied yet: %s.",
+                WAIT,
                 plan.planned().stream()
                         .map(SourceTopic::name)
                         .filter(name -> Wildcards.matches(patterns, name))
                         .toList());
         check.topics(new TopicSync(context, link, source), context.image());
         check.partitions(admin.ends(check.sourceTopics(), true), reports);
-        check.add(
-                "These groups have members at the source: %s.",
-                groups.stream()
-                        .filter(group -> group.hasMembers() && check.offsets.containsKey(group.name()))
-                        .map(SourceAdmin.Group::name)
-                        .toList());
-        if (check.obstacles.isEmpty() && !check.offsets.equals(within(names, admin.offsets(groups, true)))) {
-            check.obstacles.add("Offsets of groups are still changing at the source.");
-        }
-        if (!check.obstacles.isEmpty()) {
-            check.obstacles.addAll(reports.errors(link.getName()));
+        requireStopped(admin, groups, names, check.offsets, check.report);
+        if (check.report.hasErrors()) {
+            reports.of(link.getName()).findings().stream()
+                    .filter(Finding::blocks)
+                    .forEach(check.report.findings()::add);
         }
         return check;
+    }
+
+    /** Adds an error unless the groups that have these offsets have stopped at the source. */
+    static void requireStopped(
+            SourceAdmin admin,
+            List<SourceAdmin.Group> groups,
+            Set<String> topics,
+            Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
+            Report report) {
+        report.error(
+                "source-has-members",
+                "These groups have members at the source: %s.",
+                "Stop them. Kafka Streams stays in its group until its session ends, after 45 seconds.",
+                groups.stream()
+                        .filter(group -> group.hasMembers() && offsets.containsKey(group.name()))
+                        .map(SourceAdmin.Group::name)
+                        .toList());
+        if (!report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true)))) {
+            report.error("source-in-use", "Offsets of groups are still changing at the source.", "Stop its consumers.");
+        }
     }
 
     static Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> within(
@@ -92,9 +112,12 @@ record PromotionCheck(
         List<String> different = new ArrayList<>();
         for (TopicCopy copy : copies) {
             if (!copy.isFollowing()) {
-                obstacles.add("Topic " + copy.name() + " is "
-                        + TopicCopy.word(copy.row().getState()) + ". "
-                        + copy.row().getDetail());
+                report.findings()
+                        .add(Finding.error(
+                                "copy-stopped",
+                                copy.name(),
+                                copy.stopReason(),
+                                "Reset it, delete it, or promote it with acceptLoss."));
             } else if (source.of(copy.name(), copy.row()).isEmpty()
                     || !sync.updated(image, copy.name(), copy.row()).equals(Optional.of(copy.row()))
                     || copy.topic().partitions().size() < copy.row().getPartitions()
@@ -102,47 +125,60 @@ record PromotionCheck(
                 different.add(copy.name());
             }
         }
-        add("These topics do not have the partitions or settings of the source yet: %s.", different);
+        report.error(
+                "copy-behind",
+                "These topics do not have the partitions or settings of the source yet: %s.",
+                WAIT,
+                different);
     }
 
     private void partitions(Map<SourcePartition, Long> stableEnds, NodeReports reports) {
         List<SourcePartition> silent = new ArrayList<>();
         List<String> unequal = new ArrayList<>();
         List<SourcePartition> open = new ArrayList<>();
-        for (SourcePartition partition : sourceTopics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .toList()) {
+        for (SourcePartition partition : SourceAdmin.partitions(sourceTopics())) {
             Long end = source.ends().get(partition);
             Long stable = stableEnds.get(partition);
             PartitionOffsets here = local.get(partition);
             if (end == null || stable == null || here == null) {
                 silent.add(partition);
             } else if (here.highWatermark() != end || stable > end) {
-                unequal.add(partition + " (" + here.highWatermark() + " here, " + Math.max(end, stable) + " there)");
+                unequal.add(partition + " (" + here.highWatermark() + " here, "
+                        + (here.highWatermark() == Math.max(end, stable) ? "still growing" : Math.max(end, stable))
+                        + " there)");
             } else if (stable < end) {
                 open.add(partition);
             }
         }
-        add("These partitions have no leader, here or at the source: %s.", silent);
-        add("These partitions do not end where they end at the source: %s.", unequal);
-        add("These partitions have an open transaction: %s.", open);
-        if (obstacles.isEmpty()) {
-            add(
+        report.error(
+                "no-leader",
+                "These partitions have no leader, here or at the source: %s.",
+                "Start their brokers.",
+                silent);
+        report.error(
+                "copy-behind",
+                "These partitions do not end where they end at the source: %s.",
+                "Stop their producers.",
+                unequal);
+        report.error(
+                "open-transaction",
+                "These partitions have an open transaction: %s.",
+                "End it, or wait for its timeout.",
+                open);
+        if (!report.hasErrors()) {
+            report.error(
+                    "copy-behind",
                     "These partitions are not compared with the source yet: %s.",
+                    WAIT,
                     copies.stream()
                             .flatMap(copy -> reports.uncompared(copy).stream())
                             .toList());
         }
     }
 
-    private void add(String sentence, Collection<?> items) {
-        Sentences.addIfAny(obstacles, sentence, items);
-    }
-
-    /** Whether neither check has an obstacle, and nothing has changed between them. */
+    /** Whether a later check has no error either, and nothing has changed. */
     boolean isConfirmedBy(PromotionCheck later) {
-        return obstacles.isEmpty()
-                && later.obstacles.isEmpty()
+        return !later.report.hasErrors()
                 && offsets.equals(later.offsets)
                 && sourceTopics().equals(later.sourceTopics())
                 && sourceTopics().stream()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.node.links.kafka.SourceRegistry;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.registry.machine.RegistryError;
 import java.util.ArrayList;
@@ -57,13 +58,27 @@ final class SchemaSync {
         this.context = context;
     }
 
-    Result runIfDue(LinkRow link, SourceRegistry source) {
+    Report runIfDue(LinkRow link, SourceRegistry source) {
+        return report(runIfDue0(link, source));
+    }
+
+    Report run(LinkRow link, SourceRegistry source, boolean dryRun) {
+        return report(run0(link, source, dryRun));
+    }
+
+    private static Report report(Result result) {
+        Report report = new Report();
+        result.all().forEach(one -> report.error("schema", one, ""));
+        return report;
+    }
+
+    Result runIfDue0(LinkRow link, SourceRegistry source) {
         boolean isDue = maxId(source) != scannedMaxId || Math.abs(context.wallMs() - scannedMs) >= SCAN_PERIOD_MS;
-        return isDue ? run(link, source, false) : last;
+        return isDue ? run0(link, source, false) : last;
     }
 
     /** After a promotion it only adds versions, so that clearing out the source changes nothing here. */
-    Result run(LinkRow link, SourceRegistry source, boolean dryRun) {
+    Result run0(LinkRow link, SourceRegistry source, boolean dryRun) {
         int maxId = maxId(source);
         boolean onlyAdds = LinkRows.hasPromoted(context.image(), link.getName());
         Result result = new Result(new ArrayList<>(), new ArrayList<>());

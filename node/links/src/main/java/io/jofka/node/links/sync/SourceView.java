@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Maps;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
@@ -7,30 +8,63 @@ import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
  * The topics that a link selects or has copied, as the source has them now.
  *
  * @param askedMs a wall time before the ends were read
  * @param ends the high watermarks of the partitions that have answered
+ * @param starts their start offsets; empty before the first promotion
+ * @param copies the topics that are copies at the source, as they are on the way back
  */
-record SourceView(long askedMs, SortedMap<String, SourceTopic> topics, Map<SourcePartition, Long> ends) {
+record SourceView(
+        long askedMs,
+        SortedMap<String, SourceTopic> topics,
+        Map<SourcePartition, Long> ends,
+        Map<SourcePartition, Long> starts,
+        Set<String> copies) {
     static SourceView read(LinkContext context, LinkRow link, SourceAdmin source) {
         Set<String> known = LinkRows.topics(context.image(), link.getName()).keySet();
         long askedMs = context.wallMs();
         SortedMap<String, SourceTopic> topics = source.topics(name -> known.contains(name) || selects(link, name));
-        return new SourceView(askedMs, topics, source.ends(topics.values(), false));
+        List<SourcePartition> partitions = SourceAdmin.partitions(topics.values());
+        var ends = source.list(partitions, OffsetSpec.latest(), false);
+        var starts = source.list(
+                LinkRows.hasPromoted(context.image(), link.getName()) ? partitions : List.of(),
+                OffsetSpec.earliest(),
+                false);
+        return new SourceView(
+                askedMs,
+                topics,
+                Map.copyOf(Maps.transformValues(ends, ListOffsetsResultInfo::offset)),
+                Map.copyOf(Maps.transformValues(starts, ListOffsetsResultInfo::offset)),
+                ends.entrySet().stream()
+                        .filter(end ->
+                                CopyEpochs.isCopy(end.getValue().leaderEpoch().orElse(0)))
+                        .map(end -> end.getKey().topic())
+                        .collect(Collectors.toSet()));
     }
 
+    /** Programs begin the names of their hidden topics with two underscores, so such a name needs a pattern that begins so. */
     static boolean selects(LinkRow link, String topic) {
-        return !topic.startsWith("__") && Wildcards.matches(link.getTopicsList(), topic);
+        List<String> patterns = link.getTopicsList().stream()
+                .filter(one -> !topic.startsWith("__") || one.startsWith("__"))
+                .toList();
+        return Wildcards.matches(patterns, topic)
+                && !Wildcards.matches(link.getExcludeList(), topic)
+                && !TopicNames.isInternal(topic);
     }
 
     /** The topic that a row was created for; empty if the source has deleted it. */
@@ -60,30 +94,31 @@ record SourceView(long askedMs, SortedMap<String, SourceTopic> topics, Map<Sourc
         return Optional.of(lag);
     }
 
-    /** The offsets that the source has got since a topic was promoted. */
+    /**
+     * For each partition, the first offset that the source has got since a promotion. Empty if it has got none.
+     *
+     * @param promoted the default row if the topic was never copied
+     */
+    SortedMap<Integer, Long> writtenFrom(String name, LinkedTopicRow promoted) {
+        SortedMap<Integer, Long> from = new TreeMap<>();
+        List<Long> known = of(name, promoted).isPresent() ? promoted.getPromotedEndsList() : List.of();
+        Optional.ofNullable(topics.get(name))
+                .filter(_ -> !copies.contains(name))
+                .ifPresent(topic -> topic.partitions().forEach(one -> {
+                    long end = one.number() < known.size() ? known.get(one.number()) : 0;
+                    if (ends.getOrDefault(one, 0L) > end) {
+                        from.put(one.number(), end);
+                    }
+                }));
+        return from;
+    }
+
+    /** The number of these offsets. Empty if the source lacks the topic, or a partition has not answered. */
     Optional<Long> writtenSince(String name, LinkedTopicRow promoted) {
-        return of(name, promoted)
+        return Optional.ofNullable(topics.get(name))
                 .flatMap(this::endsOf)
-                .map(all -> IntStream.range(0, all.size())
-                        .mapToLong(number -> Math.max(0, all.get(number) - promotedEnd(promoted, number)))
+                .map(all -> writtenFrom(name, promoted).entrySet().stream()
+                        .mapToLong(from -> all.get(from.getKey()) - from.getValue())
                         .sum());
-    }
-
-    /** Where these offsets begin, such as "partition 0 from offset 7". */
-    List<String> writtenFrom(String name, LinkedTopicRow promoted) {
-        List<Long> all = of(name, promoted).flatMap(this::endsOf).orElse(List.of());
-        return IntStream.range(0, all.size())
-                .filter(number -> all.get(number) > promotedEnd(promoted, number))
-                .mapToObj(number -> "partition " + number + " from offset "
-                        + (promoted.containsAbortedFrom(number)
-                                ? promoted.getAbortedFromOrThrow(number) + " (up to offset "
-                                        + (promotedEnd(promoted, number) - 1)
-                                        + ", only the transactions that were aborted here)"
-                                : Long.toString(promotedEnd(promoted, number))))
-                .toList();
-    }
-
-    private static long promotedEnd(LinkedTopicRow promoted, int number) {
-        return number < promoted.getPromotedEndsCount() ? promoted.getPromotedEnds(number) : 0;
     }
 }

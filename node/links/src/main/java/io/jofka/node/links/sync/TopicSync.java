@@ -2,6 +2,7 @@ package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.links.kafka.SourceTopic;
@@ -9,6 +10,7 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
@@ -18,7 +20,6 @@ import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,9 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     private static final String GONE =
             "The source has deleted the topic or created it again, or the link's user may no longer describe it.";
 
-    /** Returns what could not be done. */
-    List<String> run() {
+    Report run() {
         NewTopics plan = NewTopics.plan(context, link, source);
-        List<String> errors = new ArrayList<>();
+        Report errors = new Report();
         inParts(plan.created(), some -> follow(create(some, false, errors), Set.of()));
         inParts(List.copyOf(plan.adopted().entrySet()), this::adopt);
         List<String> outdated = LinkRows.topics(context.image(), link.getName()).entrySet().stream()
@@ -55,7 +55,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     }
 
     /** Returns the ids of the new topics. */
-    Map<SourceTopic, UUID> create(List<SourceTopic> topics, boolean validateOnly, List<String> errors) {
+    Map<SourceTopic, UUID> create(List<SourceTopic> topics, boolean validateOnly, Report errors) {
         int replicas = link.getReplicationFactor() > 0 ? link.getReplicationFactor() : -1;
         List<TopicAdmin.TopicSpec> specs = topics.stream()
                 .map(topic -> new TopicAdmin.TopicSpec(
@@ -75,7 +75,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                     created.put(topics.get(i), ok.value().id());
                 case Outcome.Rejected<CreatedTopic> no when no.fault() == Fault.TOPIC_ALREADY_EXISTS -> {}
                 case Outcome.Rejected<CreatedTopic> no ->
-                    errors.add(failure(topics.get(i).name(), "created", no));
+                    errors.findings().add(failure(topics.get(i).name(), "created", no));
             }
         }
         return created;
@@ -102,7 +102,9 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     /** Turns the topics into copies, unless another node has done so. */
     private void follow(Map<SourceTopic, UUID> topics, Set<UUID> withRecords) {
         context.table().change((image, rows) -> {
-            var _ = LinkTable.require(image, link.getName());
+            if (LinkTable.require(image, link.getName()).getIsFinished()) {
+                return;
+            }
             long nowMs = context.wallMs();
             ProgressRow.Builder progress = LinkRows.progress(image, link.getName()).toBuilder();
             topics.forEach((topic, id) -> {
@@ -168,7 +170,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     }
 
     /** Gives the topic the partitions and settings of its row. */
-    private void adapt(TopicCopy copy, List<String> errors) {
+    private void adapt(TopicCopy copy, Report errors) {
         List<ConfigOp> changes = CopiedConfigs.changes(copy);
         if (!changes.isEmpty()) {
             var change = new TopicAdmin.ConfigChange(
@@ -180,30 +182,33 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         }
         if (copy.topic().partitions().size() < copy.row().getPartitions()) {
             var growth = new PartitionIncrease(copy.name(), copy.row().getPartitions(), List.of());
-            List<String> failures = new ArrayList<>();
+            Report failures = new Report();
             check(copy, admin().createPartitions(List.of(growth), false, LinkTable.TIMEOUT_MS), failures);
             // another node may have added them
-            if (!failures.isEmpty()
+            if (failures.hasErrors()
                     && context.table()
                             .latest()
                             .topic(copy.topic().id())
                             .filter(now -> now.partitions().size() < copy.row().getPartitions())
                             .isPresent()) {
-                errors.addAll(failures);
+                errors.add(failures);
             }
         }
     }
 
-    private static <T> void check(
-            TopicCopy copy, CompletableFuture<TopicAdmin.AdminResult<T>> change, List<String> errors) {
+    private static <T> void check(TopicCopy copy, CompletableFuture<TopicAdmin.AdminResult<T>> change, Report errors) {
         if (change.join().outcomes().getFirst() instanceof Outcome.Rejected<T> no
                 && no.fault() != Fault.PRECONDITION_FAILED) {
-            errors.add(failure(copy.name(), "changed", no));
+            errors.findings().add(failure(copy.name(), "changed", no));
         }
     }
 
-    private static String failure(String topic, String verb, Outcome.Rejected<?> rejection) {
-        return Sentences.withFullStop("Topic " + topic + " cannot be " + verb + " here: " + rejection.detail());
+    private static Finding failure(String topic, String verb, Outcome.Rejected<?> rejection) {
+        return Finding.error(
+                "topic-failed",
+                topic,
+                Sentences.withFullStop("Topic " + topic + " cannot be " + verb + " here: " + rejection.detail()),
+                "");
     }
 
     CopiedConfigs configs(SourceTopic topic) {

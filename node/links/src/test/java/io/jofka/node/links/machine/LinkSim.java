@@ -57,6 +57,7 @@ final class LinkSim {
         private final Kind kind;
         private final SimSource source;
         private final SimCopy copy;
+        private final SimGroup group;
         private @Nullable CopyMachine machine;
         private @Nullable Late late;
         private Optional<CopyStep.Stop> stop = Optional.empty();
@@ -74,6 +75,7 @@ final class LinkSim {
             this.kind = List.of(Kind.values()).get(random.nextInt(Kind.values().length));
             this.source = new SimSource(random);
             this.copy = new SimCopy(random, faults);
+            this.group = new SimGroup(seed);
         }
 
         void run() {
@@ -82,6 +84,7 @@ final class LinkSim {
                 nowMs += random.nextInt(20);
                 outage = outage == 0 && random.nextInt(60) == 0 ? random.nextInt(70) : Math.max(0, outage - 1);
                 changeSource();
+                group.step();
                 if (outage == 0) {
                     changeCopy();
                 }
@@ -155,7 +158,7 @@ final class LinkSim {
 
         private void syncGroup() {
             long start = copy.leader.logStartOffset();
-            copiedGroupOffset = CopiedOffsets.limit(groupOffset, start, copy.leader.highWatermark());
+            copiedGroupOffset = GroupRules.limit(groupOffset, start, copy.leader.highWatermark());
             assertThat(copiedGroupOffset, lessThanOrEqualTo(Math.max(groupOffset, start)));
             if (copy.leader.highWatermark() >= source.highWatermark) {
                 storedCompleteMs = nowMs;

@@ -28,7 +28,7 @@ final class OffsetSnapshotTest {
     void aTransactionCountsOnlyWithItsMarkerUnlessItIsUnrelated() {
         assertThat(STRICT.isReached(copy(10, 10)), is(true));
         assertThat(STRICT.isReached(copy(9, 12)), is(false));
-        assertThat(STRICT.obstacles(copy(9, 12)), contains(containsString("open transactions in results-0")));
+        assertThat(STRICT.obstacles(copy(9, 12)).errors(), contains(containsString("open transactions in results-0")));
         assertThat(UNRELATED.isReached(copy(9, 10)), is(true));
         assertThat(UNRELATED.isReached(copy(9, 9)), is(false));
         assertThat(UNRELATED.isReached(Map.of()), is(false));

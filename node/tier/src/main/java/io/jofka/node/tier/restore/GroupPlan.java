@@ -6,6 +6,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.groups.copy.OffsetPlan;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
@@ -63,26 +64,24 @@ record GroupPlan(
                 throw BackupContext.rejection(
                         "Group " + name + " has the name of a queue. Delete that, or add --no-groups.");
             }
-            // a consumer that came too early to a restored topic may have skipped records
-            Set<TopicPartition> kept =
-                    own.containsKey(name) && request.restoresTopics() ? committed(input.cluster(), name) : Set.of();
-            List<Position> changed = positions.stream()
-                    .filter(one -> one.topic().isWritten() || !kept.contains(one.partition()))
-                    .toList();
-            changed.forEach(one -> CallerAccess.current()
-                    .require(AclOperation.READ, ResourceType.TOPIC, one.topic().name()));
-            if (!changed.isEmpty()
-                    && Optional.ofNullable(own.get(name))
-                            .filter(group -> group.state() != GroupState.EMPTY)
-                            .isPresent()) {
+            OffsetPlan plan = compare(input, name, positions, Optional.ofNullable(own.get(name)));
+            if (plan.has("group-has-members")) {
                 throw BackupContext.rejection("Group " + name + " has members, so its offsets cannot be set. Stop them"
                         + (request.restoresTopics() ? ", or add --no-groups." : ", and repeat the restore."));
             }
+            Set<TopicPartition> written = plan.commits().stream()
+                    .map(GroupRequest.NewOffset::partition)
+                    .collect(Collectors.toSet());
+            List<Position> changed = positions.stream()
+                    .filter(one -> written.contains(one.partition()))
+                    .toList();
+            changed.forEach(one -> CallerAccess.current()
+                    .require(AclOperation.READ, ResourceType.TOPIC, one.topic().name()));
             RestoreChecks.requireMetadataFits(
                     changed.stream().map(Position::saved).toList(),
                     input.configs().startNumber(StartKeys.OFFSET_METADATA));
             List<TopicPartition> restarted = own.containsKey(name) && !request.restoresTopics()
-                    ? restarted(input, name, positions, notes)
+                    ? restarted(input, name, positions, plan.obsolete(), notes)
                     : List.of();
             groups.add(new GroupPlan(
                     name,
@@ -94,12 +93,37 @@ record GroupPlan(
         return List.copyOf(groups);
     }
 
+    /** A consumer that came too early to a restored topic may have skipped records, so only its offsets in other topics are its own. */
+    private static OffsetPlan compare(
+            RestoreInput input, String group, List<Position> saved, Optional<GroupResponse.Listed> listed) {
+        var offsets = Maps.uniqueIndex(
+                listed.isEmpty()
+                        ? List.<GroupResponse.CommittedOffset>of()
+                        : new GroupCalls(input.cluster().groups())
+                                .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
+                                .positions(),
+                one -> one.offset().partition());
+        Set<TopicPartition> own = new HashSet<>(input.request().restoresTopics() ? offsets.keySet() : Set.of());
+        saved.stream().filter(one -> one.topic().isWritten()).forEach(one -> own.remove(one.partition()));
+        // the offsets to commit are known only when the topics have their records
+        List<OffsetPlan.Wanted> wanted = saved.stream()
+                .map(one -> new OffsetPlan.Wanted(
+                        new GroupRequest.NewOffset(one.partition(), -1, OptionalInt.empty(), ""),
+                        0,
+                        true,
+                        one.topic().name()))
+                .toList();
+        boolean hasMembers =
+                listed.filter(one -> one.state() != GroupState.EMPTY).isPresent();
+        return OffsetPlan.of(
+                OffsetPlan.Policy.REPLACE, wanted, new OffsetPlan.Local(group, offsets, own, hasMembers), 0);
+    }
+
     /** A consumer commits only where it has read, so its later offsets in other partitions would skip what it is meant to repeat. */
     private static List<TopicPartition> restarted(
-            RestoreInput input, String group, List<Position> saved, List<String> notes) {
-        Set<TopicPartition> later = new HashSet<>(committed(input.cluster(), group));
+            RestoreInput input, String group, List<Position> saved, List<TopicPartition> later, List<String> notes) {
         for (Position one : saved) {
-            later.remove(one.partition());
+
             long start = new ExistingLog(input.cluster(), one.partition()).start();
             if (OffsetGaps.used(input.ownImage(), one.partition(), one.offset(), start) > 0) {
                 notes.add("Group " + group + " continues at offset " + start + " of "
@@ -115,13 +139,6 @@ record GroupPlan(
                     + " at the backup, so it starts at the first record there.");
         }));
         return restarted;
-    }
-
-    private static Set<TopicPartition> committed(BackupContext cluster, String group) {
-        return new GroupCalls(cluster.groups())
-                .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty())).positions().stream()
-                        .map(one -> one.offset().partition())
-                        .collect(Collectors.toSet());
     }
 
     private static Map<String, String> configs(RestoreInput input, String savedName, String name, List<String> notes) {

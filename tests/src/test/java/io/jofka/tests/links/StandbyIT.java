@@ -1,0 +1,160 @@
+package io.jofka.tests.links;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps of docs/operate/standby.md, and what a link does after it has promoted some of its topics. */
+class StandbyIT {
+    @SuppressWarnings("NullAway.Init")
+    private static LinkedNode main;
+
+    @SuppressWarnings("NullAway.Init")
+    private static LinkedNode standby;
+
+    @BeforeAll
+    static void start(@TempDir Path scratch) throws IOException {
+        main = new LinkedNode("standby-main", scratch);
+        standby = new LinkedNode("standby-second", scratch);
+    }
+
+    @AfterAll
+    static void stop() {
+        standby.close();
+        main.close();
+    }
+
+    /** The link and a group have this name. The group has read two records of NAME-in. */
+    private static void link(String name, String options) throws IOException {
+        for (String topic : List.of(name + "-in", name + "-out")) {
+            main.site.createTopic(topic, 1, Map.of());
+            main.site.produce(topic, "a", "b", "c");
+        }
+        main.site.commit(name, name + "-in", 2);
+        standby.connect(name, main.site);
+        main.connect(name, standby.site);
+        standby.cli("link create " + name + " --topics " + name + "-* " + options)
+                .ok();
+        awaitOffset(standby, name, name + "-in", 2);
+    }
+
+    private static long offset(LinkedNode at, String group, String topic) {
+        return at.site.committed(group, topic).map(OffsetAndMetadata::offset).orElse(-1L);
+    }
+
+    private static void awaitOffset(LinkedNode at, String group, String topic, long offset) {
+        Await.until(
+                Site.DEADLINE,
+                "group " + group + " is at " + offset,
+                () -> at.node.api().get("/topics/" + topic).status() == 200 && offset(at, group, topic) == offset);
+    }
+
+    @Test
+    void aRehearsalLeavesTheLinkAsItWas() throws IOException {
+        link("drill", "--purpose standby");
+        assertThat(
+                standby.cli("link promote drill --topics drill-out --rehearse").ok(),
+                containsString("rehearsal has begun"));
+        standby.site.produce("drill-out", "test");
+        standby.site.commit("drill", "drill-in", 3);
+        main.site.produce("drill-out", "real");
+        assertThat(
+                standby.cli("link promote drill --within 0").failed(1), containsString("drill-out is in a rehearsal"));
+
+        standby.cli("link reset drill --topics *").ok();
+
+        standby.awaitCopied("drill", "drill-out");
+        assertThat(standby.site.read("drill-out"), contains("0=a", "1=b", "2=c", "3=real"));
+        awaitOffset(standby, "drill", "drill-in", 2);
+        standby.cli("link promote drill --within 3m").ok();
+        assertThat(standby.cli("link reset drill --topics drill-out").failed(1), containsString("is not a copy"));
+    }
+
+    @Test
+    void theWayBackTakesFourCommands(@TempDir Path lost) throws IOException {
+        link("trip", "--purpose standby");
+        standby.cli("link promote trip --accept-loss").ok();
+        main.site.produce("trip-out", "lost");
+        main.site.createTopic("trip-late", 1, Map.of());
+        main.site.produce("trip-late", "never copied");
+        standby.site.produce("trip-out", "after");
+        standby.site.createTopic("trip-late", 1, Map.of());
+        standby.site.produce("trip-late", "new");
+        standby.site.commit("trip", "trip-in", 3);
+        String follow = "link create trip --topics trip-* --purpose standby --adopt";
+
+        standby.cli("link save trip " + lost + " --from " + main.node.rest()).ok();
+        assertThat(main.cli(follow + " --discard").ok(), containsString("copy them again: trip-late, trip-out"));
+        main.cli("link promote trip --within 3m").ok();
+        standby.cli(follow).ok();
+
+        assertThat(offset(main, "trip", "trip-in"), is(3L));
+        for (String topic : List.of("trip-out", "trip-late")) {
+            main.cli("produce " + topic + " --format json " + lost.resolve(topic + ".jsonl"))
+                    .ok();
+            standby.awaitCopied("trip", topic);
+        }
+        assertThat(standby.site.read("trip-out"), contains("0=a", "1=b", "2=c", "3=after", "4=lost"));
+        assertThat(standby.site.read("trip-late"), contains("0=new", "1=never copied"));
+        assertThat(
+                "a copy is no forgotten producer",
+                main.status("trip", "trip-out").path("lag").asLong(-1),
+                is(0L));
+    }
+
+    @Test
+    void aGroupThatHasHadAMemberKeepsItsOffsetsWhenItsOldGroupGoes() throws IOException {
+        link("moved", "--groups moved*");
+        standby.cli("link promote moved --topics moved-out --within 3m").ok();
+        String member = "/groups/moved/members/m";
+        standby.node.api().put(member, "{\"topics\":[\"moved-in\"]}").orFail();
+        standby.node.api().delete(member).orFail();
+
+        main.node.api().delete("/groups/moved").orFail();
+        assertThat(standby.cli("link promote moved --within 3m").ok(), containsString("only watches its source"));
+
+        assertThat(offset(standby, "moved", "moved-in"), is(2L));
+    }
+
+    @Test
+    void aFinishedLinkOnlyWatchesAndLeavesOutWhatIsExcluded() throws IOException {
+        main.site.createTopic("done-metrics", 1, Map.of());
+        link("done", "--exclude *-metrics");
+        standby.cli("link promote done --within 3m").ok();
+        standby.site.createTopic("done-both", 1, Map.of());
+        main.site.createTopic("done-both", 1, Map.of());
+        main.site.createTopic("done-there", 1, Map.of());
+        assertThat(standby.status("done", "done-there").path("state").asText(), is("skipped"));
+
+        standby.cli("link resume done").ok();
+
+        standby.awaitCopied("done", "done-there");
+        standby.site.produce("done-both", "writable");
+        assertThat(standby.node.api().get("/topics/done-metrics").status(), is(404));
+    }
+
+    @Test
+    void aFailoverNamesATopicThatTheSourceHasMadeAgain() throws IOException {
+        link("again", "--purpose standby");
+        main.node.api().delete("/topics/again-out").orFail();
+        main.site.createTopic("again-out", 1, Map.of());
+        main.site.produce("again-out", "new");
+        standby.awaitState("again", "again-out", "source-gone");
+
+        assertThat(standby.cli("link promote again --accept-loss").ok(), containsString("again-out is source-gone"));
+
+        assertThat(standby.status("again", "again-out").path("sourceOnly").asText(), is("0:0-0"));
+    }
+}
