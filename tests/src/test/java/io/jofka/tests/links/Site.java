@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -130,6 +132,21 @@ final class Site implements AutoCloseable {
     long offset(String topic, OffsetSpec spec) {
         TopicPartition first = new TopicPartition(topic, 0);
         return get(admin.listOffsets(Map.of(first, spec)).partitionResult(first))
+                .offset();
+    }
+
+    /** Waits until no transaction is open in a partition. The markers are written after the producer has got its response. */
+    void awaitStable(String topic, int partition) {
+        TopicPartition id = new TopicPartition(topic, partition);
+        Await.until(
+                DEADLINE,
+                "the transactions in " + id + " have ended",
+                () -> end(id, IsolationLevel.READ_COMMITTED) == end(id, IsolationLevel.READ_UNCOMMITTED));
+    }
+
+    private long end(TopicPartition id, IsolationLevel level) {
+        return get(admin.listOffsets(Map.of(id, OffsetSpec.latest()), new ListOffsetsOptions(level))
+                        .partitionResult(id))
                 .offset();
     }
 

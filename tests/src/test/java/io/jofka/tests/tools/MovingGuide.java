@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /** A folder like a download of Kafka, with the files that docs/use/mirror-maker.md prints. Only the addresses differ. */
-final class MovingGuide {
+public final class MovingGuide {
     private static final String PAGE = "docs/use/mirror-maker.md";
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
     private final Path folder;
+    private final String kafka;
 
-    MovingGuide(Path folder, String kafka, String jofka) throws IOException {
+    public MovingGuide(Path folder, String kafka, String jofka) throws IOException {
+        this.kafka = kafka;
         this.folder = folder;
         Files.writeString(
                 folder.resolve("mirror.properties"),
@@ -46,7 +48,15 @@ final class MovingGuide {
         }
     }
 
-    KafkaProgram startMirrorMaker(String name) throws IOException {
+    /** Turns the file around, and runs the commands that let MirrorMaker begin where a link has ended. */
+    public Commands.Result beginAfterLink() throws IOException {
+        Path file = folder.resolve("mirror.properties");
+        Files.writeString(file, Files.readString(file).replace("kafka->jofka", "jofka->kafka"));
+        String commands = PageCode.between(PAGE, "```sh\n", "```").replace("kafka-1:9092", kafka);
+        return Commands.run(DEADLINE, List.of("sh", "-c", commands), new byte[0], Map.of(), folder);
+    }
+
+    public KafkaProgram startMirrorMaker(String name) throws IOException {
         return KafkaProgram.start(
                 name,
                 "-Dlog4j2.configurationFile=" + folder.resolve("log4j2.properties"),
@@ -55,7 +65,7 @@ final class MovingGuide {
     }
 
     /** Repeats the command, as the page says, while it waits for MirrorMaker or for the marker of a transaction. */
-    Commands.Result switchWhenCopied(String from, String to) throws IOException {
+    public Commands.Result switchWhenCopied(String from, String to) throws IOException {
         long deadline = System.nanoTime() + DEADLINE.toNanos();
         Commands.Result result;
         do {
