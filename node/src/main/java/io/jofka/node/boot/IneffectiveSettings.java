@@ -19,51 +19,6 @@ import java.util.stream.Stream;
 /** Warns of broker settings of Kafka that were given but have no effect. Never repeats a value: it may be a password. */
 final class IneffectiveSettings {
     private static final String TLS = "jofka.tls.dir";
-    private static final String REPLICAS = "internal topics get up to 3 replicas, and with 3 need 2 in sync";
-
-    /** What to do instead, by Kafka's name or, with a dot at the end, its beginning. The first match applies. */
-    private static final List<Map.Entry<String, String>> ADVICE = List.of(
-            use("node.id", "server.node-id"),
-            use("broker.id", "server.node-id"),
-            use("process.roles", "server.roles"),
-            use("controller.quorum.voters", "server.cluster.peers"),
-            use("controller.quorum.bootstrap.servers", "server.cluster.peers"),
-            use("log.dir", "jofka.data-dir"),
-            use("log.dirs", "jofka.data-dir"),
-            use("metadata.log.dir", "jofka.data-dir"),
-            use("listeners", "server.address, jofka.kafka.port and jofka.listeners"),
-            use("listener.", "jofka.listeners, " + TLS + " and " + AccessSettings.MODE),
-            use("advertised.listeners", "jofka.advertised-address, jofka.kafka.outside or jofka.listeners"),
-            use("controller.listener.names", "jofka.peer.port and jofka.peer.tls"),
-            use("inter.broker.listener.name", "jofka.peer.port and jofka.peer.tls"),
-            use("security.inter.broker.protocol", "jofka.peer.tls"),
-            use("socket.request.max.bytes", "jofka.kafka.max-frame"),
-            use("queued.max.request.bytes", "jofka.kafka.max-in-flight"),
-            use("max.connections.per.ip", "max.connections, for all addresses together"),
-            use("max.connection.creation.rate", "the quota connection_creation_rate"),
-            use("log.flush.scheduler.interval.ms", "jofka.log.flush-interval"),
-            use("group.consumer.max.size", "group.max.size, for all types of groups"),
-            use("group.streams.max.size", "group.max.size, for all types of groups"),
-            use("transaction.state.log.num.partitions", "offsets.topic.num.partitions, for both topics"),
-            Map.entry("offsets.topic.replication.factor", REPLICAS),
-            Map.entry("transaction.state.log.replication.factor", REPLICAS),
-            Map.entry("transaction.state.log.min.isr", REPLICAS),
-            Map.entry("log.cleaner.enable", "topics with cleanup.policy=compact are always compacted"),
-            Map.entry("remote.log.storage.system.enable", "tiered storage is on if jofka.tier.url is set"),
-            use("remote.log.manager.copy.max.bytes.per.second", "jofka.tier.upload-rate"),
-            use("remote.", "jofka.tier.url and the other settings of jofka.tier"),
-            use("share.", "jofka.queues.partitions, or the configuration of each queue"),
-            use("group.share.", "the configuration of each queue, such as share.delivery.count.limit"),
-            Map.entry("delegation.token.", "delegation tokens are not supported"),
-            use("authorizer.class.name", AccessSettings.MODE + "=enforce"),
-            use(NodeConfigKeys.SECURITY_MODE, AccessSettings.MODE),
-            use("super.users", AccessSettings.SUPER_USERS),
-            use("allow.everyone.if.no.acl.found", "jofka.security.allow-if-no-acl"),
-            use("ssl.principal.mapping.rules", "jofka.tls.principal"),
-            use("ssl.client.auth", "jofka.tls.principal and " + AccessSettings.MODE),
-            use("ssl.", TLS),
-            use("sasl.oauthbearer.", "jofka.oauth.issuer, jofka.oauth.audience and jofka.oauth.jwks"),
-            use("sasl.", AccessSettings.MODE));
 
     /** By the name as an environment variable, which all spellings of a name have in common. */
     private static final Map<String, String> NAMES = Stream.concat(
@@ -96,7 +51,7 @@ final class IneffectiveSettings {
             String name = meant.get();
             if (!isHonoured(name)) {
                 warnings.add(given + " has no effect"
-                        + advice(name).map(": "::concat).orElse(""));
+                        + KafkaBrokerKeys.advice(name).map(": "::concat).orElse(""));
             } else if (!read.contains(name) || !isSpellingOf(name, given)) {
                 warnings.add(given + " has no effect: set " + name + ", or the environment variable "
                         + SettingKeyCheck.environmentName(name) + ", to a value");
@@ -168,15 +123,6 @@ final class IneffectiveSettings {
                         .isPresent();
     }
 
-    private static Optional<String> advice(String name) {
-        return ADVICE.stream()
-                .filter(advice ->
-                        advice.getKey().endsWith(".") ? name.startsWith(advice.getKey()) : name.equals(advice.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .or(() -> NodeConfigKeys.reasonForNoEffect(name));
-    }
-
     private static String protection(Settings settings) {
         return "Its own settings apply: " + AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE)
                 + (AccessSettings.requiresLoginByDefault(settings)
@@ -184,9 +130,5 @@ final class IneffectiveSettings {
                         : " (anyone may do everything, unless the cluster enforces ACLs)")
                 + (settings.text(TLS).isEmpty() ? ", no TLS for clients" : ", TLS for clients")
                 + ", jofka.peer.tls=" + settings.text("jofka.peer.tls");
-    }
-
-    private static Map.Entry<String, String> use(String name, String counterpart) {
-        return Map.entry(name, "use " + counterpart);
     }
 }

@@ -37,6 +37,14 @@ public record AclFilter(
         }
     }
 
+    /** Selects only this ACL. */
+    public static AclFilter of(AclRule acl) {
+        NameMatch match = acl.pattern() == PatternType.LITERAL ? NameMatch.LITERAL : NameMatch.PREFIXED;
+        Resource on = acl.resource();
+        return new AclFilter(
+                on.type(), on.name(), match, acl.principal(), acl.host(), acl.operation(), acl.permission());
+    }
+
     public boolean matches(AclRule acl) {
         return selects(resourceType, acl.resource().type())
                 && matchesName(acl.pattern(), acl.resource().name())
@@ -59,7 +67,7 @@ public record AclFilter(
         };
     }
 
-    private static boolean matchesResource(PatternType pattern, String name, String resource) {
+    static boolean matchesResource(PatternType pattern, String name, String resource) {
         return switch (pattern) {
             case LITERAL -> name.equals(resource) || name.equals(Resource.ANY_NAME);
             case PREFIXED -> resource.startsWith(name);

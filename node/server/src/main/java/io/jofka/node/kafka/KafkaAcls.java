@@ -2,6 +2,7 @@ package io.jofka.node.kafka;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
+import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.AddressRange;
 import io.jofka.node.access.Permission;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,6 +62,33 @@ public final class KafkaAcls {
         return acls;
     }
 
+    /** Separates the entries that a node accepts from the others. */
+    public static AclPlan.Source source(Collection<AclBinding> acls) {
+        List<AclRule> rules = new ArrayList<>();
+        List<String> unsupported = new ArrayList<>();
+        boolean hasUnsupportedDeny = false;
+        for (AclBinding acl :
+                acls.stream().map(KafkaAcls::normalized).distinct().toList()) {
+            Optional<String> problem = problem(acl);
+            problem.ifPresentOrElse(why -> unsupported.add(text(acl) + ": " + why), () -> rules.add(rule(acl)));
+            hasUnsupportedDeny |= problem.isPresent() && acl.entry().permissionType() != AclPermissionType.ALLOW;
+        }
+        return new AclPlan.Source(rules, unsupported, hasUnsupportedDeny);
+    }
+
+    public static AclBinding binding(AclRule acl) {
+        return new AclBinding(
+                new ResourcePattern(
+                        ResourceType.valueOf(acl.resource().type().name()),
+                        acl.resource().name(),
+                        PatternType.valueOf(acl.pattern().name())),
+                new AccessControlEntry(
+                        acl.principal(),
+                        acl.host(),
+                        AclOperation.valueOf(acl.operation().name()),
+                        AclPermissionType.valueOf(acl.permission().name())));
+    }
+
     /** With an IPv6 address written out, as nodes compare it. */
     public static AclBinding normalized(AclBinding acl) {
         AccessControlEntry entry = acl.entry();
@@ -84,7 +113,7 @@ public final class KafkaAcls {
     }
 
     /** @throws IllegalArgumentException if it has a resource type or an operation that nodes do not know */
-    public static AclRule rule(AclBinding acl) {
+    private static AclRule rule(AclBinding acl) {
         return new AclRule(
                 new Resource(
                         io.jofka.node.access.ResourceType.valueOf(

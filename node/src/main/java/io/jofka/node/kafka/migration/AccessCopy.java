@@ -1,12 +1,13 @@
 package io.jofka.node.kafka.migration;
 
 import io.jofka.api.VisibleText;
+import io.jofka.node.access.AclPlan;
+import io.jofka.node.access.AclPlan.Step;
 import io.jofka.node.kafka.KafkaAcls;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
@@ -30,16 +30,12 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 
-/**
- * Copies the ACLs and quotas that the target does not have: all of them or none. Denies come first, so that no allow
- * is there without them at any time.
- */
+/** Applies an {@link AclPlan} that only adds, and copies the quotas that the target does not have: all of them or none. */
 final class AccessCopy {
     private final Admin target;
     private final PrintStream out;
-    private final List<AclBinding> acls = new ArrayList<>();
     private final Map<ClientQuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
-    private final List<String> unsupported = new ArrayList<>();
+    private AclPlan plan = new AclPlan(Map.of(), List.of());
 
     AccessCopy(Admin target, PrintStream out) {
         this.target = target;
@@ -70,20 +66,12 @@ final class AccessCopy {
     /** Changes nothing. Returns a line for each entry that cannot be copied. A quota that the target has keeps its value. */
     List<String> plan(Collection<AclBinding> sourceAcls, Map<ClientQuotaEntity, Map<String, Double>> sourceQuotas)
             throws ExecutionException, InterruptedException {
-        Set<AclBinding> known = new HashSet<>(acls(target));
-        for (AclBinding acl : sourceAcls.stream()
-                .map(KafkaAcls::normalized)
-                .filter(known::add)
-                .toList()) {
-            KafkaAcls.problem(acl)
-                    .ifPresentOrElse(
-                            problem -> unsupported.add(KafkaAcls.text(acl) + ": " + problem), () -> acls.add(acl));
-        }
-        Set<AclOperation> rights = target.describeCluster(
-                        new DescribeClusterOptions().includeAuthorizedOperations(true))
-                .authorizedOperations()
-                .get();
-        if (!acls.isEmpty() && rights != null && !rights.contains(AclOperation.ALTER)) {
+        AclPlan.Source source = KafkaAcls.source(sourceAcls);
+        plan = AclPlan.of(source, KafkaAcls.source(acls(target)).rules(), AclPlan.Policy.ONLY_ADD);
+        List<String> unsupported = new ArrayList<>(source.unsupported());
+        var withRights = new DescribeClusterOptions().includeAuthorizedOperations(true);
+        var rights = target.describeCluster(withRights).authorizedOperations().get();
+        if (!plan.steps().isEmpty() && rights != null && !rights.contains(AclOperation.ALTER)) {
             throw new ExecutionException(
                     new ClusterAuthorizationException("creating ACLs needs the right to alter the cluster"));
         }
@@ -95,10 +83,8 @@ final class AccessCopy {
                 quotas.put(entity, missing);
             }
         });
-        for (var checked : target.alterClientQuotas(
-                        alterations(false), new AlterClientQuotasOptions().validateOnly(true))
-                .values()
-                .entrySet()) {
+        var checks = target.alterClientQuotas(alterations(false), new AlterClientQuotasOptions().validateOnly(true));
+        for (var checked : checks.values().entrySet()) {
             try {
                 checked.getValue().get();
             } catch (ExecutionException e) {
@@ -113,36 +99,30 @@ final class AccessCopy {
     }
 
     private List<ClientQuotaAlteration> alterations(boolean removes) {
-        return quotas.entrySet().stream()
-                .map(entity -> new ClientQuotaAlteration(
-                        entity.getKey(),
-                        entity.getValue().entrySet().stream()
-                                .map(rate ->
-                                        new ClientQuotaAlteration.Op(rate.getKey(), removes ? null : rate.getValue()))
-                                .toList()))
-                .toList();
+        List<ClientQuotaAlteration> all = new ArrayList<>();
+        quotas.forEach((entity, rates) -> {
+            List<ClientQuotaAlteration.Op> changes = new ArrayList<>();
+            rates.forEach((key, rate) -> changes.add(new ClientQuotaAlteration.Op(key, removes ? null : rate)));
+            all.add(new ClientQuotaAlteration(entity, changes));
+        });
+        return all;
     }
 
-    private List<AclBinding> with(AclPermissionType permission) {
-        return acls.stream()
-                .filter(acl -> acl.entry().permissionType() == permission)
-                .toList();
+    private List<AclBinding> bindings(Step... steps) {
+        return plan.acls(steps).stream().map(KafkaAcls::binding).toList();
     }
 
     /** Removes what it has copied if a step fails. */
     void copy() throws ExecutionException, InterruptedException {
         try {
-            target.createAcls(with(AclPermissionType.DENY)).all().get();
+            target.createAcls(bindings(Step.ADD_DENIES)).all().get();
             target.alterClientQuotas(alterations(false)).all().get();
-            target.createAcls(with(AclPermissionType.ALLOW)).all().get();
+            target.createAcls(bindings(Step.ADD_ALLOWS)).all().get();
         } catch (ExecutionException failure) {
             try {
-                for (AclPermissionType permission : List.of(AclPermissionType.ALLOW, AclPermissionType.DENY)) {
-                    target.deleteAcls(with(permission).stream()
-                                    .map(AclBinding::toFilter)
-                                    .toList())
-                            .all()
-                            .get();
+                for (Step step : List.of(Step.ADD_ALLOWS, Step.ADD_DENIES)) {
+                    var filters = bindings(step).stream().map(AclBinding::toFilter);
+                    target.deleteAcls(filters.toList()).all().get();
                 }
                 target.alterClientQuotas(alterations(true)).all().get();
                 out.println("Nothing was copied.");
@@ -154,6 +134,7 @@ final class AccessCopy {
     }
 
     void print(String verb) {
+        List<AclBinding> acls = bindings(Step.values());
         acls.forEach(acl -> out.println(KafkaAcls.text(acl)));
         quotas.forEach((entity, rates) -> out.println(text(entity, rates)));
         out.println(verb + " ACLs: " + acls.size() + ", quotas: "

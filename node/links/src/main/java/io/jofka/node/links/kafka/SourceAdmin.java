@@ -1,14 +1,12 @@
 package io.jofka.node.links.kafka;
 
-import io.jofka.node.access.AclRule;
+import io.jofka.node.access.AclPlan;
 import io.jofka.node.kafka.KafkaAcls;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -36,9 +35,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +50,10 @@ public final class SourceAdmin implements AutoCloseable {
 
     public record CommittedOffset(long offset, String metadata) {}
 
-    /** @param unsupported the entries that this cluster cannot have, with the reason */
-    public record Acls(Set<AclRule> rules, List<String> unsupported, boolean hasUnsupportedDeny) {}
+    public record Acls(AclPlan.Source all) {}
+
+    /** @param value empty if the source hides it */
+    public record BrokerSetting(String name, Optional<String> value, boolean isDefault) {}
 
     private final Admin admin;
     private final SourceSettings settings;
@@ -194,22 +193,8 @@ public final class SourceAdmin implements AutoCloseable {
     }
 
     public Acls acls() {
-        Set<AclRule> rules = new HashSet<>();
-        List<String> unsupported = new ArrayList<>();
-        boolean hasUnsupportedDeny = false;
-        for (AclBinding given : get(
-                "Reading the ACLs of the source",
-                admin.describeAcls(AclBindingFilter.ANY).values())) {
-            AclBinding acl = KafkaAcls.normalized(given);
-            Optional<String> problem = KafkaAcls.problem(acl);
-            if (problem.isEmpty()) {
-                rules.add(KafkaAcls.rule(acl));
-            } else {
-                unsupported.add(KafkaAcls.text(acl) + ": " + problem.get());
-                hasUnsupportedDeny |= acl.entry().permissionType() != AclPermissionType.ALLOW;
-            }
-        }
-        return new Acls(rules, unsupported, hasUnsupportedDeny);
+        var acls = admin.describeAcls(AclBindingFilter.ANY).values();
+        return new Acls(KafkaAcls.source(get("Reading the ACLs of the source", acls)));
     }
 
     /** The users with passwords; empty if the source does not tell. */
@@ -262,6 +247,28 @@ public final class SourceAdmin implements AutoCloseable {
     private static boolean isTransactional(ProducerState producer) {
         return producer.currentTransactionStartOffset().isPresent()
                 || producer.coordinatorEpoch().orElse(-1) >= 0;
+    }
+
+    /** Without those that the source marks as internal. */
+    public Set<String> topicNames() {
+        return new TreeSet<>(
+                get("Listing the topics of the source", admin.listTopics().names()));
+    }
+
+    /** The settings of each broker that have a value; empty if the source does not tell. */
+    public Optional<List<List<BrokerSetting>>> brokerSettings() {
+        return find(admin.describeCluster().nodes())
+                .map(nodes ->
+                        nodes.stream().map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString())))
+                .flatMap(brokers -> find(admin.describeConfigs(brokers.toList()).all()))
+                .map(all -> all.values().stream().map(SourceAdmin::settings).toList());
+    }
+
+    private static List<BrokerSetting> settings(Config broker) {
+        return broker.entries().stream()
+                .filter(one -> one.value() != null || (one.isSensitive() && !one.isDefault()))
+                .map(one -> new BrokerSetting(one.name(), Optional.ofNullable(one.value()), one.isDefault()))
+                .toList();
     }
 
     private static <T> T get(String action, KafkaFuture<T> result) {

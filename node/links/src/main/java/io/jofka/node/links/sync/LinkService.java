@@ -77,18 +77,13 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         SourceView source = SourceView.read(context, link, admin);
         TopicSync topics = new TopicSync(context, link, source);
         NewTopics plan = NewTopics.plan(context, link, source);
-        List<String> notes = new LinkNotes(context, link).of(admin, plan.planned());
+        List<String> notes = new ArrayList<>(
+                new LinkNotes(context, link).of(admin, plan.planned()).notes());
         List<String> errors = new ArrayList<>();
         if (link.getAcls()) {
-            SourceAdmin.Acls acls = admin.acls();
-            errors.addAll(AclSync.errors(acls));
-            Sentences.addIfAny(notes, "This cluster cannot have these ACLs: %s.", acls.unsupported());
-            Sentences.addIfAny(
-                    notes,
-                    "The source does not have these ACLs, which " + (link.getAdopt() ? "are deleted" : "stay")
-                            + " here: %s.",
-                    new AclSync(context, link)
-                            .onlyHere(acls).stream().map(AclSync::text).toList());
+            var acls = AclSync.run(context, link, admin.acls(), true);
+            errors.addAll(acls.errors());
+            notes.addAll(acls.notes());
         }
         if (link.getRegistry()) {
             SchemaSync.Result schemas = new SchemaSync(context).run(link, admin.registry(), true);

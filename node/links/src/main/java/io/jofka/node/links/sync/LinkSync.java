@@ -113,10 +113,9 @@ public final class LinkSync implements AutoCloseable {
 
     private List<String> round(LinkRow link, SourceAdmin admin) {
         List<String> aclErrors = new ArrayList<>();
-        AclSync acls = new AclSync(context, link);
         // before the topics, which tell whether the source has lost its data
         Optional<SourceAdmin.Acls> sourceAcls =
-                acls.isActive() && !link.getPaused() ? readAcls(admin, aclErrors) : Optional.empty();
+                link.getAcls() && !link.getPaused() ? readAcls(admin, aclErrors) : Optional.empty();
         SourceView source = SourceView.read(context, link, admin);
         List<String> found = new ArrayList<>(link.getPaused() ? List.of() : new TopicSync(context, link, source).run());
         List<TopicCopy> copies = LinkRows.copies(context.image(), name).stream()
@@ -147,7 +146,8 @@ public final class LinkSync implements AutoCloseable {
             progress.storeIfDue();
         }
         found.addAll(aclErrors);
-        sourceAcls.filter(_ -> acls.isActive()).ifPresent(read -> found.addAll(acls.run(read)));
+        sourceAcls.ifPresent(
+                read -> found.addAll(AclSync.run(context, link, read, false).errors()));
         if (link.getRegistry()) {
             found.addAll(copySchemas(link, admin));
         }

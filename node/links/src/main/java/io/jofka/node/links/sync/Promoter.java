@@ -144,9 +144,8 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
             return Optional.empty();
         }
         List<String> notes = notes(source, check);
-        AclSync acls = new AclSync(context, link);
-        if (acls.isActive()) {
-            obstacles.addAll(acls.run(source.acls()));
+        if (link.getAcls()) {
+            obstacles.addAll(AclSync.run(context, link, source.acls(), false).errors());
         }
         if (link.getRegistry()) {
             addSchemas(source, false, obstacles, notes);
@@ -197,10 +196,10 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     }
 
     private List<String> notes(SourceAdmin source, PromotionCheck check) {
-        List<String> notes = new LinkNotes(context, link).of(source, check.sourceTopics());
-        AclSync acls = new AclSync(context, link);
-        if (acls.isActive() && acls.hasPromoted()) {
-            acls.addDifferences(source.acls(), notes);
+        List<String> notes = new ArrayList<>(
+                new LinkNotes(context, link).of(source, check.sourceTopics()).notes());
+        if (link.getAcls()) {
+            notes.addAll(AclSync.run(context, link, source.acls(), true).notes());
         }
         return notes;
     }
@@ -240,7 +239,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 : "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
         notes.add("Groups continue at the offsets that " + copied
                 + ", so they may read records again. Where a group has none, its auto.offset.reset decides.");
-        notes.addAll(new LinkNotes(context, link).general());
+        notes.addAll(new LinkNotes(context, link).general().notes());
         return dryRun ? report(copies, List.of(), notes) : promote(copies, local, notes, _ -> {});
     }
 
@@ -249,7 +248,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
             Map<SourcePartition, PartitionOffsets> local,
             List<String> notes,
             Consumer<ClusterImage> precondition) {
-        boolean copiedAcls = new AclSync(context, link).isActive();
+        boolean copiedAcls = link.getAcls();
         context.table().change((image, rows) -> {
             precondition.accept(image);
             for (TopicCopy copy : copies) {
@@ -274,7 +273,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         });
         if (copiedAcls) {
             notes.add(
-                    new AclSync(context, link).isActive()
+                    !LinkRows.copies(context.image(), link.getName()).isEmpty()
                             ? "From now on, the link copies only changes of ACLs that restrict the access to topics that are not promoted."
                             : "From now on, the link copies no changes of ACLs.");
         }

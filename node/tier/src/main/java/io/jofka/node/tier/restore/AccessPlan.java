@@ -5,20 +5,17 @@ import com.google.common.collect.Maps;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclRule;
-import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
-import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
-import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
@@ -34,11 +31,8 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
                 missing(input.savedImage().access(), input.ownImage().access());
         if (!request.hasAccess()) {
             if (request.isForAllTopics() && !request.isCopy() && input.backup().getAccessItems() > 0) {
-                notes.add("The backup also has "
-                        + missing(
-                                        input.savedImage().access(),
-                                        MetadataImage.empty().access())
-                                .summary() + ". To restore them, add --access.");
+                AccessPlan all = missing(input.savedImage().access(), AccessTables.EMPTY);
+                notes.add("The backup also has " + all.summary() + ". To restore them, add --access.");
             }
             return new AccessPlan(List.of(), List.of(), List.of());
         } else if (input.backup().getLacksAccess()) {
@@ -65,11 +59,7 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
                                 List.copyOf(saved.users().credentials(user).values()),
                                 List.of()))
                         .toList(),
-                // with the rules that allow before those that deny, a user could have too many rights meanwhile
-                BackupContents.acls(saved).stream()
-                        .filter(acl -> !own.acls().contains(acl))
-                        .sorted(Comparator.comparing(acl -> acl.permission() != Permission.DENY))
-                        .toList(),
+                AclPlan.of(saved.acls(), own.acls(), _ -> false).acls(AclPlan.Step.values()),
                 saved.quotas().entities().stream()
                         .filter(entity -> !own.quotas().entities().contains(entity))
                         .map(entity -> new QuotaChange(

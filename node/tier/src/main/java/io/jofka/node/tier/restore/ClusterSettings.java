@@ -1,7 +1,5 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.node.access.AclRule;
-import io.jofka.node.access.Permission;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
@@ -18,7 +16,6 @@ import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,13 +100,12 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
         }
     }
 
-    /** Settings, schemas, quotas and the ACLs that deny. Those come first, so that no step grants too much. */
+    /** Settings, schemas and quotas. */
     private static List<MetadataRecord> settings(MetadataImage saved, MetadataImage own) {
         return ImageRecords.of(saved).stream()
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
                     case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
-                    case MetadataRecord.Acl(AclRule acl) -> acl.permission() == Permission.DENY;
                     case MetadataRecord.Quota quota ->
                         !own.access().quotas().of(quota.entity()).containsKey(quota.key());
                     case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
@@ -117,7 +113,6 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
                 })
                 .map(record ->
                         record instanceof MetadataRecord.NodeConfig config ? withoutOwnKeys(config, own) : record)
-                .sorted(Comparator.comparing(record -> !(record instanceof MetadataRecord.Acl)))
                 .toList();
     }
 

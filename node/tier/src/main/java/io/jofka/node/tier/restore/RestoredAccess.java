@@ -1,7 +1,8 @@
 package io.jofka.node.tier.restore;
 
 import io.jofka.node.access.AccessTables;
-import io.jofka.node.access.AclFilter;
+import io.jofka.node.access.AclPlan;
+import io.jofka.node.access.AclPlan.Step;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
 import io.jofka.node.metadata.MetadataRecord;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,15 +21,17 @@ import java.util.stream.Stream;
  * @param caller the principal that keeps its password, so that it can finish the restore
  */
 record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, String caller) {
-    /** Revoked passwords go before the settings. */
+    /** Revoked passwords and the ACLs that deny go before the settings, so that no step grants too much. */
     List<List<MetadataRecord>> stepsWithSettings(List<MetadataRecord> settings) {
         List<String> users = differingUsers().filter(this::isReplaced).toList();
+        AclPlan plan = plan(this::isDeleted);
         List<List<MetadataRecord>> units = new ArrayList<>();
         users.forEach(user -> units.add(own.users().credentials(user).keySet().stream()
                 .<MetadataRecord>map(mechanism -> new MetadataRecord.RemoveUserCredential(user, mechanism))
                 .toList()));
+        plan.acls(Step.ADD_DENIES).forEach(acl -> units.add(List.of(new MetadataRecord.Acl(acl))));
         settings.forEach(record -> units.add(List.of(record)));
-        addedAcls().filter(this::isDeleted).forEach(acl -> units.add(List.of(new MetadataRecord.RemoveAcl(acl))));
+        plan.acls(Step.REMOVE_ALLOWS).forEach(acl -> units.add(List.of(new MetadataRecord.RemoveAcl(acl))));
         return units;
     }
 
@@ -37,30 +41,27 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
      * @param pending false if an earlier attempt has removed the revoked passwords
      */
     List<List<MetadataRecord>> admission(boolean pending) {
-        return Stream.concat(
-                        lost.acls().find(AclFilter.ALL).stream()
-                                .filter(acl -> acl.permission() == Permission.ALLOW
-                                        && !own.acls().contains(acl))
-                                .map(acl -> List.<MetadataRecord>of(new MetadataRecord.Acl(acl))),
-                        differingUsers()
-                                .filter(user -> isReplaced(user)
-                                        && (pending || !own.users().names().contains(user)))
-                                .map(user -> lost.users().credentials(user).values().stream()
-                                        .<MetadataRecord>map(
-                                                credential -> new MetadataRecord.UserCredential(user, credential))
-                                        .toList()))
-                .filter(unit -> !unit.isEmpty())
-                .toList();
+        List<List<MetadataRecord>> units = new ArrayList<>();
+        plan(this::isDeleted).acls(Step.ADD_ALLOWS).forEach(acl -> units.add(List.of(new MetadataRecord.Acl(acl))));
+        differingUsers()
+                .filter(user ->
+                        isReplaced(user) && (pending || !own.users().names().contains(user)))
+                .forEach(user -> units.add(lost.users().credentials(user).values().stream()
+                        .<MetadataRecord>map(credential -> new MetadataRecord.UserCredential(user, credential))
+                        .toList()));
+        return units.stream().filter(unit -> !unit.isEmpty()).toList();
     }
 
     /** @param pending false if an earlier attempt has made the changes, so that all differences stay */
     List<String> notes(boolean pending) {
-        return Stream.concat(
-                        differingUsers()
-                                .filter(own.users().names()::contains)
-                                .map(user -> userNote(user, pending && isReplaced(user))),
-                        addedAcls().map(acl -> addedNote("The ACL '" + acl + "'", pending && isDeleted(acl))))
-                .toList();
+        List<String> notes = new ArrayList<>();
+        differingUsers()
+                .filter(own.users().names()::contains)
+                .forEach(user -> notes.add(userNote(user, pending && isReplaced(user))));
+        for (AclRule acl : plan(_ -> true).acls(Step.REMOVE_ALLOWS, Step.REMOVE_DENIES)) {
+            notes.add(addedNote("The ACL '" + acl + "'", pending && isDeleted(acl)));
+        }
+        return notes;
     }
 
     static List<String> superUserNotes(Collection<String> before, Collection<String> now) {
@@ -100,9 +101,8 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
                         || own.users().credentials(user).isEmpty());
     }
 
-    private Stream<AclRule> addedAcls() {
-        return own.acls().find(AclFilter.ALL).stream()
-                .filter(acl -> !lost.acls().contains(acl));
+    private AclPlan plan(Predicate<AclRule> removes) {
+        return AclPlan.of(lost.acls(), own.acls(), removes);
     }
 
     /** Added DENY rules are kept, since they may be blocking clients during the restore. */
