@@ -1,6 +1,7 @@
 package io.jofka.tests.links;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
@@ -59,6 +60,7 @@ class KafkaMoveIT {
             "offsets.topic.num.partitions", "3",
             "transaction.state.log.num.partitions", "3",
             "group.initial.rebalance.delay.ms", "0",
+            "transaction.max.timeout.ms", "3600000",
             "log.cleaner.dedupe.buffer.size", "4000000");
     private static final Pattern BATCH = Pattern.compile(
             "(baseOffset: .*) partitionLeaderEpoch: \\d+ (.*) position: \\d+ (.* crc: \\d+ isvalid: true)");
@@ -178,7 +180,14 @@ class KafkaMoveIT {
             billing.run(source);
             orders.addAll(write(source, "orders", 0, "unread"));
             jofka.connect("old", source);
-            jofka.cli("link create old --topics *").ok();
+            source.createTopic("__heartbeat", 1, Map.of());
+            assertThat(
+                    jofka.cli("link create old --topics *").ok(),
+                    allOf(
+                            containsString("begin with __: __heartbeat."),
+                            containsString("jofka.transactions.max-timeout=3600000"),
+                            not(containsString("older than Kafka 4")),
+                            not(containsString("log.dirs"))));
             jofka.cli("link promote old --within 3m").ok();
             orders.addAll(write(jofka.site, "orders", 0, "at-jofka"));
             orders.addAll(write(jofka.site, "orders", 2, "first"));

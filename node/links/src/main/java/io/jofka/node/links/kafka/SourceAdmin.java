@@ -78,11 +78,7 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The topics with these names that the link's user may describe. */
     public SortedMap<String, SourceTopic> topics(Predicate<String> names) {
-        List<String> selected = get(
-                        "Listing the topics of the source", admin.listTopics().names())
-                .stream()
-                .filter(names)
-                .toList();
+        List<String> selected = topicNames().stream().filter(names).toList();
         var descriptions = admin.describeTopics(selected).topicNameValues();
         var configs = admin.describeConfigs(selected.stream()
                         .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
@@ -251,8 +247,7 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** Without those that the source marks as internal. */
     public Set<String> topicNames() {
-        return new TreeSet<>(
-                get("Listing the topics of the source", admin.listTopics().names()));
+        return get("Listing the topics of the source", admin.listTopics().names());
     }
 
     /** The settings of each broker that have a value; empty if the source does not tell. */

@@ -13,8 +13,12 @@ public final class Sentences {
 
     /** Such as "a, b and 12 more". */
     public static String list(Collection<?> items) {
-        String first = items.stream().limit(MAX_ITEMS).map(String::valueOf).collect(Collectors.joining(", "));
-        return items.size() > MAX_ITEMS ? first + " and " + (items.size() - MAX_ITEMS) + " more" : first;
+        return list(items, MAX_ITEMS);
+    }
+
+    public static String list(Collection<?> items, int max) {
+        String first = items.stream().limit(max).map(String::valueOf).collect(Collectors.joining(", "));
+        return items.size() > max ? first + " and " + (items.size() - max) + " more" : first;
     }
 
     public static String withFullStop(String text) {

@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.base.Splitter;
 import io.jofka.api.model.Finding;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
@@ -7,22 +8,20 @@ import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
-import io.jofka.node.links.sync.BrokerComparison.Local;
-import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.links.state.Sentences;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.Authorizer;
-import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,49 +31,43 @@ record LinkNotes(LinkContext context, LinkRow link) {
     private static final long SHORT_DELETE_RETENTION_MS = TimeUnit.MINUTES.toMillis(10);
 
     private static final int MAX_USERS = 1_000;
+    private static final String FORMAT = "message.format.version";
+
+    /** The code, the message and the remedy of each note. */
+    private static final String TEXTS = """
+        registry-settings-not-copied | Of the registry's settings, only compatibility levels are copied. | 'jofka import registry' copies the others.
+        schemas-not-copied | Schemas are not copied, since the link was created without the registry. | If clients use schemas, create it with --registry.
+        state-not-copied | Queues with their jobs, schedules and webhooks, idempotency keys, transactional ids, passwords and quotas are not copied. | 'jofka import kafka' copies quotas.
+        acls-not-copied | ACLs are not copied, since the link was created without them. | If clients need them, create it with --acls.
+        acls-not-enforced | The copied ACLs have no effect, since this cluster does not enforce ACLs. | Set jofka.security.mode=enforce.
+        login-required | Clients need a login here, including those of the schema registry and of the REST Proxy API. | Give each of them a user, and the ACLs that it needs.
+        password-missing | These users need a password here: %s. | Run 'jofka user set NAME'.
+        users-unreadable | The source does not tell which users have passwords. | Give the link's user describe on the cluster, or compare the users yourself.
+        broker-settings-unreadable | The settings of the source's brokers are not compared: the link's user may not read them, or a broker does not answer. | Give the user describe-configs on the cluster.
+        old-clients | The source is older than Kafka 4, so it may have clients from before Kafka 2.1, which this cluster does not support. | Check their versions. Since Kafka 3.7, the brokers' metric DeprecatedRequestsPerSec names those that are too old.
+        old-message-format | These topics have a message format from before Kafka 0.11, which cannot be copied: %s. | Upgrade their clients, raise message.format.version, and let the old records expire.
+        topics-left-out | The link does not select, or excludes, these topics of the source: %s. | Select those that clients need here.
+        underscore-topics-left-out | These topics are left out, since their names begin with __: %s. | To copy one, select it with a pattern that begins with __.
+        topic-setting-not-copied | The setting %s. | Check whether clients depend on it.
+        short-delete-retention | These compacted topics keep tombstones so briefly that their copies may stop as stale: %s. | Raise delete.retention.ms at the source.
+        no-offsets | No offsets are copied: the link's user sees no selected group that has read these topics. | If there are any, select them and give the user describe on them.
+        offsets-copied | The offsets of these groups are copied: %s. | If one is missing, give the link's user describe on it.
+        groups-left-out | These groups read the topics, but the link does not select them: %s. | Select those that move.
+        queues-not-copied | These queues of the source do not move: %s. | Let them finish their jobs there, and create them here after the promotion.
+        transactions-start-anew | Producers with these transactional ids start anew here: %s. | They must end their transactions at the source.
+        """;
 
     /** Without asking the source. */
     Report general() {
         Report notes = new Report();
-        if (link.getRegistry()) {
-            add(
-                    notes,
-                    "registry-settings-not-copied",
-                    "Of the registry's settings, only compatibility levels are copied.",
-                    "'jofka import registry' copies the others.");
-        } else {
-            add(
-                    notes,
-                    "schemas-not-copied",
-                    "Schemas are not copied, since the link was created without the registry.",
-                    "If clients use schemas, add --registry.");
+        add(notes, link.getRegistry() ? "registry-settings-not-copied" : "schemas-not-copied", "");
+        add(notes, "state-not-copied", "");
+        boolean enforces = authorizer().enforcement() == AccessPolicy.Enforcement.ENFORCE;
+        if (!link.getAcls() || !enforces) {
+            add(notes, link.getAcls() ? "acls-not-enforced" : "acls-not-copied", "");
         }
-        add(
-                notes,
-                "state-not-copied",
-                "Queues with their jobs, schedules and webhooks, idempotency keys, transactional ids, passwords and quotas are not copied.",
-                "'jofka import kafka' copies quotas.");
-        Authorizer access = context.platform().security().control().authorizer();
-        boolean enforces = access.enforcement() == AccessPolicy.Enforcement.ENFORCE;
-        if (!link.getAcls()) {
-            add(
-                    notes,
-                    "acls-not-copied",
-                    "ACLs are not copied, since the link was created without them.",
-                    "If clients need them, add --acls.");
-        } else if (!enforces) {
-            add(
-                    notes,
-                    "acls-not-enforced",
-                    "The copied ACLs have no effect, since this cluster does not enforce ACLs.",
-                    "Set jofka.security.mode=enforce.");
-        }
-        if (enforces || access.policy().loginRequired()) {
-            add(
-                    notes,
-                    "login-required",
-                    "Clients need a login here, including those of the schema registry and of the REST Proxy API.",
-                    "Give each of them a user" + (enforces ? " and ACLs." : "."));
+        if (enforces || authorizer().policy().loginRequired()) {
+            add(notes, "login-required", "");
         }
         return notes;
     }
@@ -85,94 +78,59 @@ record LinkNotes(LinkContext context, LinkRow link) {
         settings(topics, notes);
         groups(source, topics, notes);
         leftOut(source, notes);
-        source.users()
-                .ifPresentOrElse(
-                        users -> passwords(users, notes),
-                        () -> add(
-                                notes,
-                                "users-unreadable",
-                                "The source does not tell which users have passwords.",
-                                "Give the link's user describe on the cluster, or check the users yourself."));
-        source.brokerSettings()
-                .ifPresentOrElse(
-                        brokers -> brokers(brokers, notes),
-                        () -> add(
-                                notes,
-                                "broker-settings-unreadable",
-                                "The settings of the source's brokers are not compared: the link's user may not read them, or a broker does not answer.",
-                                "Give it describe-configs on the cluster."));
+        source.users().ifPresentOrElse(users -> passwords(users, notes), () -> add(notes, "users-unreadable", ""));
+        var brokers = source.brokerSettings();
+        brokers.ifPresentOrElse(all -> brokers(all, notes), () -> add(notes, "broker-settings-unreadable", ""));
         // Kafka 4.0 removed this setting together with the old versions of its requests
-        if (topics.stream().anyMatch(topic -> topic.configs().containsKey("message.format.version"))) {
-            add(
-                    notes,
-                    "old-clients",
-                    "The source is older than Kafka 4, so it may serve clients from before Kafka 2.1, which this cluster may reject.",
-                    "Check the versions of the clients. Since Kafka 3.7, the brokers' metric DeprecatedRequestsPerSec names those that are too old.");
+        if (topics.stream().anyMatch(topic -> topic.configs().containsKey(FORMAT))) {
+            add(notes, "old-clients", "");
         }
-        notes.note(
-                "transactions-start-anew",
-                "Producers with these transactional ids start anew here: %s.",
-                "They must end their transactions at the source.",
-                source.transactionalIds().orElse(List.of()).stream().sorted().toList());
+        var old = topics.stream()
+                .filter(one -> one.configs().getOrDefault(FORMAT, "").matches("0\\.(8|9|10)\\b.*"));
+        addIfAny(notes, "old-message-format", old.map(SourceTopic::name));
+        addIfAny(notes, "transactions-start-anew", source.transactionalIds().orElse(List.of()).stream());
         return notes;
     }
 
-    private static void add(Report notes, String code, String message, String remedy) {
-        notes.findings().add(Finding.note(code, "", message, remedy));
+    private static void add(Report notes, String code, String detail) {
+        String line = TEXTS.lines()
+                .filter(one -> one.startsWith(code + " "))
+                .findFirst()
+                .orElseThrow();
+        List<String> text = Splitter.on(" | ").splitToList(line);
+        notes.findings().add(Finding.note(code, "", text.get(1).replace("%s", detail), text.get(2)));
     }
 
-    private void passwords(List<String> users, Report notes) {
-        List<String> missing = users.stream()
-                .filter(user -> !context.image().users().names().contains(user))
-                .sorted()
-                .toList();
-        if (!missing.isEmpty()) {
-            String names = missing.stream().limit(MAX_USERS).collect(Collectors.joining(", "));
-            String more = missing.size() > MAX_USERS ? " and " + (missing.size() - MAX_USERS) + " more." : ".";
-            add(
-                    notes,
-                    "password-missing",
-                    "These users need a password here: " + names + more,
-                    "Run 'jofka user set NAME'.");
+    private static void addIfAny(Report notes, String code, Stream<String> names) {
+        List<String> all = names.sorted().toList();
+        if (!all.isEmpty()) {
+            add(notes, code, Sentences.list(all, code.equals("password-missing") ? MAX_USERS : Sentences.MAX_ITEMS));
         }
     }
 
+    private Authorizer authorizer() {
+        return context.platform().security().control().authorizer();
+    }
+
+    private void passwords(List<String> users, Report notes) {
+        Set<String> here = context.image().users().names();
+        addIfAny(notes, "password-missing", users.stream().filter(user -> !here.contains(user)));
+    }
+
     private void brokers(List<List<SourceAdmin.BrokerSetting>> brokers, Report notes) {
-        Platform platform = context.platform();
-        Map<String, Local> here = new HashMap<>();
-        platform.kafka().startConfigs().stream()
-                .filter(one -> !one.setting().isEmpty())
-                .forEach(one -> here.put(one.name(), new Local(one.setting(), one.value())));
-        EffectiveConfigs configs = platform.metadata().configs();
-        String id = Integer.toString(platform.nodeId());
-        Stream.concat(configs.node(context.image(), id).stream(), configs.otherBrokerKeys(context.image(), id).stream())
-                .filter(one -> one.key().effect() == ConfigKey.Effect.HONOURED)
-                .forEach(one -> here.put(one.key().name(), new Local(one.key().name(), one.value())));
-        boolean isOpen = platform.security().control().authorizer().policy().allowIfNoAcl();
-        here.put("allow.everyone.if.no.acl.found", new Local("jofka.security.allow-if-no-acl", "" + isOpen));
-        brokers.stream()
-                .flatMap(broker -> new BrokerComparison(here).of(broker).stream())
-                .distinct()
-                .forEach(notes.findings()::add);
+        var comparison =
+                BrokerComparison.with(context.platform(), authorizer().policy().allowIfNoAcl());
+        var found = brokers.stream().flatMap(broker -> comparison.of(broker).stream());
+        found.distinct().forEach(notes.findings()::add);
     }
 
     private void leftOut(SourceAdmin source, Report notes) {
-        Set<String> known = LinkRows.topics(context.image(), link.getName()).keySet();
-        Map<Boolean, List<String>> names = source.topicNames().stream()
-                .filter(name ->
-                        !known.contains(name) && !SourceView.selects(link, name) && !TopicNames.isInternal(name))
-                .collect(Collectors.partitioningBy(
-                        name -> name.startsWith("__") && !Wildcards.matches(link.getExcludeList(), name)));
-        notes.note(
-                "topics-left-out",
-                "The link does not select, or excludes, these topics of the source: %s.",
-                "Select those that clients need here.",
-                names.getOrDefault(false, List.of()));
-        notes.note(
-                "underscore-topics-left-out",
-                "These topics are left out, since their names begin with __: %s.",
-                "To copy one, select it with a pattern that begins with __.",
-                names.getOrDefault(true, List.of()));
+        Set<String> names = new HashSet<>(source.topicNames());
+        names.removeAll(LinkRows.topics(context.image(), link.getName()).keySet());
+        names.removeIf(name -> SourceView.selects(link, name) || TopicNames.isInternal(name));
+        Predicate<String> isHidden = name -> name.startsWith("__") && !Wildcards.matches(link.getExcludeList(), name);
+        addIfAny(notes, "topics-left-out", names.stream().filter(isHidden.negate()));
+        addIfAny(notes, "underscore-topics-left-out", names.stream().filter(isHidden));
     }
 
     private void settings(Collection<SourceTopic> topics, Report notes) {
@@ -191,16 +149,9 @@ record LinkNotes(LinkContext context, LinkRow link) {
                 shortLived.add(topic.name());
             }
         }
-        ignored.forEach((setting, names) -> notes.note(
-                "topic-setting-not-copied",
-                "The setting " + setting + " is not copied for %s.",
-                "Check whether clients depend on it.",
-                names));
-        notes.note(
-                "short-delete-retention",
-                "These compacted topics keep tombstones so briefly that their copies may stop as stale: %s.",
-                "Raise delete.retention.ms at the source.",
-                shortLived);
+        ignored.forEach((setting, names) ->
+                add(notes, "topic-setting-not-copied", setting + " is not copied for " + Sentences.list(names)));
+        addIfAny(notes, "short-delete-retention", shortLived.stream());
     }
 
     private void groups(SourceAdmin source, Collection<SourceTopic> topics, Report notes) {
@@ -211,26 +162,9 @@ record LinkNotes(LinkContext context, LinkRow link) {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.partitioningBy(GroupSync.selection(link)));
         List<String> copied = readers.getOrDefault(true, List.of());
-        if (copied.isEmpty()) {
-            add(
-                    notes,
-                    "no-offsets",
-                    "No offsets are copied: the link's user sees no selected group that has read these topics.",
-                    "If there are any, give it describe on them.");
-        }
-        notes.note("offsets-copied", "The offsets of these groups are copied: %s.", "", copied);
-        notes.note(
-                "groups-left-out",
-                "These groups read the topics, but the link does not select them: %s.",
-                "Select those that move.",
-                readers.getOrDefault(false, List.of()));
-        notes.note(
-                "queues-not-copied",
-                "These queues of the source do not move: %s.",
-                "Let them finish their jobs there, and create them here after the promotion.",
-                groups.stream()
-                        .filter(SourceAdmin.Group::isQueue)
-                        .map(SourceAdmin.Group::name)
-                        .toList());
+        add(notes, copied.isEmpty() ? "no-offsets" : "offsets-copied", Sentences.list(copied));
+        addIfAny(notes, "groups-left-out", readers.getOrDefault(false, List.of()).stream());
+        var queues = groups.stream().filter(SourceAdmin.Group::isQueue);
+        addIfAny(notes, "queues-not-copied", queues.map(SourceAdmin.Group::name));
     }
 }
