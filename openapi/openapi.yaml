@@ -4688,7 +4688,7 @@ components:
       properties:
         severity: {type: string, description: "error if it keeps something from being copied or promoted, otherwise note"}
         code: {type: string, description: "The kind of finding, such as group-has-members"}
-        subject: {type: string, description: "The name of what it is about. Empty if it is about several things"}
+        subject: {type: string, description: "The names of what it is about. Empty if it is about the whole link"}
         message: {type: string}
         remedy: {type: string, description: "What to do. Empty if there is nothing to do"}
     LinkInfo:

@@ -1,7 +1,6 @@
 package io.jofka.node.links.state;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.stream.Collectors;
 
 /** Builds the errors and notes of links, which must stay short for thousands of topics. */
@@ -13,18 +12,17 @@ public final class Sentences {
 
     /** Such as "a, b and 12 more". */
     public static String list(Collection<?> items) {
-        String first = items.stream().limit(MAX_ITEMS).map(String::valueOf).collect(Collectors.joining(", "));
-        return items.size() > MAX_ITEMS ? first + " and " + (items.size() - MAX_ITEMS) + " more" : first;
+        return list(items, MAX_ITEMS);
+    }
+
+    public static String list(Collection<?> items, int max) {
+        String first = items.stream().limit(max).map(String::valueOf).collect(Collectors.joining(", "));
+        return items.size() > max ? first + " and " + (items.size() - max) + " more" : first;
     }
 
     public static String withFullStop(String text) {
         return text.endsWith(".") ? text : text + ".";
     }
 
-    /** Adds the sentence, in which %s stands for the items, unless there are none. */
-    public static void addIfAny(List<String> sentences, String pattern, Collection<?> items) {
-        if (!items.isEmpty()) {
-            sentences.add(pattern.replace("%s", list(items)));
-        }
-    }
+    
 }

@@ -19,9 +19,8 @@ public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
         return row.getState() == LinkedTopicRow.State.PROMOTED && !row.getIsRehearsal();
     }
 
-    /** For a copy that is not following. */
-    public String stopReason() {
-        return "Topic " + name() + " is " + (row.getIsRehearsal() ? "in a " : "") + word(row) + ". " + row.getDetail();
+    /** The state of a copy that is not following, and its detail. */
+    public String stopReason() { return (row.getIsRehearsal() ? "in a " : "") + word(row) + ". " + row.getDetail();
     }
 
     public static String word(LinkedTopicRow row) {

@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import io.jofka.node.links.kafka.SourcePartition;
 import com.google.common.collect.Lists;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Wildcards;
@@ -100,7 +101,7 @@ record CopyReset(LinkContext context, LinkRow link, SourceView source) {
 
     /** Waits until the adopted topics are compared with the source, and deletes those that it does not continue. */
     Report discardDiverged(Supplier<NodeReports> reports) {
-        List<String> open = uncompared(reports.get());
+        List<SourcePartition> open = uncompared(reports.get());
         for (int poll = 0; poll < COMPARISON_POLLS && !open.isEmpty(); poll++) {
             LockSupport.parkNanos(POLL_NANOS);
             open = uncompared(reports.get());
@@ -120,21 +121,13 @@ record CopyReset(LinkContext context, LinkRow link, SourceView source) {
         Report report = new Report();
         report.change(
                 "Delete these topics, and copy them again: %s.",
-                topics.stream().map(TopicImage::name).toList());
-        report.error(
-                "copy-behind",
-                "These topics are not compared with the source yet: %s.",
-                "Reset them if they turn out to have diverged.",
-                open);
-        return report;
+                topics.stream().map(TopicImage::name)); return report.add("not-compared", open);
     }
 
-    private List<String> uncompared(NodeReports reports) {
+    private List<SourcePartition> uncompared(NodeReports reports) {
         return LinkRows.copies(context.image(), link.getName()).stream()
-                .filter(copy -> copy.row().getHadRecords()
-                        && copy.isFollowing()
-                        && !reports.uncompared(copy).isEmpty())
-                .map(TopicCopy::name)
+                .filter(copy -> copy.row().getHadRecords() && copy.isFollowing())
+                .flatMap(copy -> reports.uncompared(copy).stream())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import java.util.stream.Collectors;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
@@ -14,7 +15,6 @@ import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.rest.ProblemException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,11 +36,12 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
         List<SourceAdmin.Group> groups = source.groups(name -> Wildcards.matches(patterns, name));
         var offsets = PromotionCheck.within(topics, source.offsets(groups, false));
         requireMatches(offsets.keySet());
-        Report report = compare(
-                sync,
-                offsets.values().stream()
-                        .flatMap(ofGroup -> ofGroup.entrySet().stream())
-                        .toList());
+        SourceView view = SourceView.read(context, link, source);
+        var all = offsets.values().stream().flatMap(ofGroup -> ofGroup.entrySet().stream()).toList();
+        Set<String> read = all.stream().map(one -> one.getKey().topic()).collect(Collectors.toSet());
+        Report report = new Report()
+                .add("records-differ", sync.copies().values().stream().filter(copy -> read.contains(copy.name()) && !hasSameRecords(view, copy)).map(TopicCopy::name))
+                .add("groups-ahead", all.stream().filter(one -> one.getValue().offset() > end(sync, one.getKey())).map(Map.Entry::getKey));
         PromotionCheck.requireStopped(source, groups, topics, offsets, report);
         boolean applies = announcement.isPresent()
                 && !report.hasErrors()
@@ -56,12 +57,7 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
                                 .build()));
             });
         }
-        report.note(
-                "group-moved",
-                "These groups continue here, and their topics stay as they are: %s.",
-                "",
-                offsets.keySet());
-        return report;
+        return report.add("groups-promoted", offsets.keySet());
     }
 
     private void requireMatches(Set<String> groups) {
@@ -79,32 +75,8 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
         }
     }
 
-    private Report compare(GroupSync sync, List<Map.Entry<SourcePartition, SourceAdmin.CommittedOffset>> offsets) {
-        SourceView view = SourceView.read(context, link, source);
-        Report report = new Report();
-        report.error(
-                "topic-differs",
-                "The source has other records than this cluster in these topics of the groups: %s.",
-                "Set the offsets of the groups here yourself.",
-                offsets.stream()
-                        .map(one -> one.getKey().topic())
-                        .distinct()
-                        .filter(name -> !hasSameRecords(
-                                view, Objects.requireNonNull(sync.copies().get(name))))
-                        .toList());
-        report.error(
-                "copy-behind",
-                "These partitions have not reached the offsets of the groups: %s.",
-                "Wait until they have.",
-                offsets.stream()
-                        .filter(one -> one.getValue().offset()
-                                > sync.local()
-                                        .getOrDefault(one.getKey(), PartitionOffsets.UNKNOWN)
-                                        .highWatermark())
-                        .map(Map.Entry::getKey)
-                        .distinct()
-                        .toList());
-        return report;
+    private static long end(GroupSync sync, SourcePartition partition) {
+        return sync.local().getOrDefault(partition, PartitionOffsets.UNKNOWN).highWatermark();
     }
 
     private static boolean hasSameRecords(SourceView view, TopicCopy copy) {

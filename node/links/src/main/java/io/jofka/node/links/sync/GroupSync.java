@@ -65,7 +65,7 @@ record GroupSync(
         GroupOwners owners = GroupOwners.read(context, link.getName());
         Report report = new Report();
         List<String> kept = new ArrayList<>();
-        List<String> committed = new ArrayList<>();
+        
         Set<String> groups = moves
                 ? atSource.keySet()
                 : Sets.filter(Sets.union(atSource.keySet(), owners.listed().keySet()), selection(link)::test);
@@ -81,31 +81,21 @@ record GroupSync(
                 OffsetPlan plan = plan(owners, here, owner, offsets, isSafe);
                 List<TopicPartition> deleted = confirmed(owners, group, plan.obsolete());
                 report.findings().addAll(plan.findings());
-                report.change(
-                        "Delete the offsets of group %s that the source no longer has.",
-                        deleted.isEmpty() ? List.of() : List.of(group));
-                committed.addAll(plan.commits().isEmpty() ? List.of() : List.of(group));
-                kept.addAll(
-                        (moves ? here.own().isEmpty() : owner.isEmpty()) || offsets.isEmpty()
-                                ? List.of()
-                                : List.of(group));
+                if (!deleted.isEmpty() || !plan.commits().isEmpty()) {
+                    report.changes().add("Set " + plan.commits().size() + " and delete " + deleted.size() + " offsets of group " + group + ".");
+                }
+                if (!offsets.isEmpty() && (moves ? !here.own().isEmpty() : owner.isPresent())) {
+                    kept.add(group);
+                }
                 if (!dryRun) {
                     owners.store(group, owner);
                     apply(group, plan.commits(), deleted);
                 }
             } catch (ProblemException e) {
-                report.findings()
-                        .add(Finding.error(
-                                "offsets-failed",
-                                group,
-                                "The offsets of group " + group + " cannot be copied: " + e.getMessage(),
-                                ""));
+                report.add("offsets-failed", group, String.valueOf(e.getMessage()));
             }
         }
-        report.change("Set the offsets of these groups to those of the source: %s.", committed);
-        report.note("group-moved", "These groups have read here, and keep their own offsets: %s.", "", kept);
-        return report;
-    }
+        return report.add("groups-moved", kept); }
 
     private OffsetPlan plan(
             GroupOwners owners,
@@ -163,14 +153,7 @@ record GroupSync(
                         topic -> !topic.getValue()
                                 .equals(promoted.getChecksumsMap().get(topic.getKey())))
                 .keySet();
-        return changed.isEmpty()
-                ? List.of()
-                : List.of(Finding.error(
-                        "group-runs-twice",
-                        group,
-                        "Group " + group + " was promoted, and has committed at the source since, in "
-                                + Sentences.list(changed) + ".",
-                        "Promote it again, or delete it at the source."));
+        return changed.isEmpty() ? List.of() : new Report().add("promoted-group-commits", group, Sentences.list(changed)).findings();
     }
 
     /** A group is also missing from a list if it is hidden or has no coordinator, so the source must confirm it, and still have the same topic. */

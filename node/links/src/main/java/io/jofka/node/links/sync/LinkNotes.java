@@ -1,18 +1,25 @@
 package io.jofka.node.links.sync;
 
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
+import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.security.Authorizer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Says what a link does not carry, and what will behave differently after a promotion. */
@@ -20,54 +27,71 @@ record LinkNotes(LinkContext context, LinkRow link) {
     /** The time of the last complete copy is stored less often than this. */
     private static final long SHORT_DELETE_RETENTION_MS = TimeUnit.MINUTES.toMillis(10);
 
+    private static final int MAX_USERS = 1_000;
+    private static final String FORMAT = "message.format.version";
+
     /** Without asking the source. */
     Report general() {
-        return report(general0());
-    }
-
-    Report of(SourceAdmin source, Collection<SourceTopic> topics) {
-        return report(of0(source, topics));
-    }
-
-    private static Report report(List<String> notes) {
-        Report report = new Report();
-        notes.forEach(one -> report.note("note", one, ""));
-        return report;
-    }
-
-    List<String> general0() {
-        List<String> notes = new ArrayList<>(
-                List.of(
-                        link.getRegistry()
-                                ? "Of the registry's settings, only compatibility levels are copied. 'jofka import registry' copies the others."
-                                : "Schemas are not copied, since the link was created without the registry.",
-                        "Queues with their jobs, schedules and webhooks, idempotency keys, transactional ids, passwords and quotas are not copied."));
-        if (!link.getAcls()) {
-            notes.add("ACLs are not copied, since the link was created without them.");
+        Report notes = new Report();
+        notes.add(link.getRegistry() ? "registry-settings-not-copied" : "schemas-not-copied");
+        notes.add("state-not-copied");
+        boolean enforces = authorizer().enforcement() == AccessPolicy.Enforcement.ENFORCE;
+        if (!link.getAcls() || !enforces) {
+            notes.add(link.getAcls() ? "acls-not-enforced" : "acls-not-copied");
+        }
+        if (enforces || authorizer().policy().loginRequired()) {
+            notes.add("login-required");
         }
         return notes;
     }
 
-    /** For these topics, with the names that the source tells. */
-    List<String> of0(SourceAdmin source, Collection<SourceTopic> topics) {
-        List<String> notes = general0();
+    /** For these topics, with what the source tells. */
+    Report of(SourceAdmin source, Collection<SourceTopic> topics) {
+        Report notes = general();
         settings(topics, notes);
         groups(source, topics, notes);
-        Sentences.addIfAny(
-                notes,
-                "These users need a password here ('jofka user set NAME'): %s.",
-                source.users().orElse(List.of()).stream()
-                        .filter(user -> !context.image().users().names().contains(user))
-                        .sorted()
-                        .toList());
-        Sentences.addIfAny(
-                notes,
-                "Producers with these transactional ids start anew here, so they must end their transactions at the source: %s.",
-                source.transactionalIds().orElse(List.of()).stream().sorted().toList());
+        leftOut(source, notes);
+        source.users().ifPresentOrElse(users -> passwords(users, notes), () -> notes.add("users-unreadable"));
+        var brokers = source.brokerSettings();
+        brokers.ifPresentOrElse(all -> brokers(all, notes), () -> notes.add("broker-settings-unreadable"));
+        // Kafka 4.0 removed this setting together with the old versions of its requests
+        if (topics.stream().anyMatch(topic -> topic.configs().containsKey(FORMAT))) {
+            notes.add("old-clients");
+        }
+        var old = topics.stream()
+                .filter(one -> one.configs().getOrDefault(FORMAT, "").matches("0\\.(8|9|10)\\b.*"));
+        notes.add("old-message-format", old.map(SourceTopic::name));
+        notes.add("transactions-start-anew", source.transactionalIds().orElse(List.of()));
         return notes;
     }
 
-    private void settings(Collection<SourceTopic> topics, List<String> notes) {
+    private Authorizer authorizer() {
+        return context.platform().security().control().authorizer();
+    }
+
+    private void passwords(List<String> users, Report notes) {
+        Set<String> here = context.image().users().names();
+        List<String> missing = users.stream().filter(user -> !here.contains(user)).sorted().toList();
+        notes.add("password-missing", missing.isEmpty() ? List.of() : List.of(Sentences.list(missing, MAX_USERS)));
+    }
+
+    private void brokers(List<List<SourceAdmin.BrokerSetting>> brokers, Report notes) {
+        var comparison =
+                BrokerComparison.with(context.platform(), authorizer().policy().allowIfNoAcl());
+        var found = brokers.stream().flatMap(broker -> comparison.of(broker).stream());
+        found.distinct().forEach(notes.findings()::add);
+    }
+
+    private void leftOut(SourceAdmin source, Report notes) {
+        Set<String> names = new HashSet<>(source.topicNames());
+        names.removeAll(LinkRows.topics(context.image(), link.getName()).keySet());
+        names.removeIf(name -> SourceView.selects(link, name) || TopicNames.isInternal(name));
+        Predicate<String> isHidden = name -> name.startsWith("__") && !Wildcards.matches(link.getExcludeList(), name);
+        notes.add("topics-left-out", names.stream().filter(isHidden.negate()));
+        notes.add("underscore-topics-left-out", names.stream().filter(isHidden));
+    }
+
+    private void settings(Collection<SourceTopic> topics, Report notes) {
         Map<String, List<String>> ignored = new TreeMap<>();
         List<String> shortLived = new ArrayList<>();
         for (SourceTopic topic : topics) {
@@ -84,14 +108,11 @@ record LinkNotes(LinkContext context, LinkRow link) {
             }
         }
         ignored.forEach((setting, names) ->
-                notes.add("The setting " + setting + " is not copied for " + Sentences.list(names) + "."));
-        Sentences.addIfAny(
-                notes,
-                "These compacted topics keep tombstones so briefly that their copies may stop as stale. Raise delete.retention.ms at the source: %s.",
-                shortLived);
+                notes.add("topic-setting-not-copied", setting, Sentences.list(names)));
+        notes.add("short-delete-retention", shortLived);
     }
 
-    private void groups(SourceAdmin source, Collection<SourceTopic> topics, List<String> notes) {
+    private void groups(SourceAdmin source, Collection<SourceTopic> topics, Report notes) {
         Set<String> names = topics.stream().map(SourceTopic::name).collect(Collectors.toSet());
         List<SourceAdmin.Group> groups = source.groups(_ -> true);
         Map<Boolean, List<String>> readers = source.offsets(groups, false).entrySet().stream()
@@ -99,20 +120,9 @@ record LinkNotes(LinkContext context, LinkRow link) {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.partitioningBy(GroupSync.selection(link)));
         List<String> copied = readers.getOrDefault(true, List.of());
-        notes.add(
-                copied.isEmpty()
-                        ? "No offsets are copied: the link's user sees no selected group that has read these topics."
-                        : "The offsets of these groups are copied: " + Sentences.list(copied) + ".");
-        Sentences.addIfAny(
-                notes,
-                "These groups read the topics, but the link does not select them: %s.",
-                readers.getOrDefault(false, List.of()));
-        Sentences.addIfAny(
-                notes,
-                "These queues of the source do not move. Let them finish their jobs there, and create them here after the promotion: %s.",
-                groups.stream()
-                        .filter(SourceAdmin.Group::isQueue)
-                        .map(SourceAdmin.Group::name)
-                        .toList());
+        notes.addIf(copied.isEmpty(), "no-offsets").add("offsets-copied", copied);
+        notes.add("groups-left-out", readers.getOrDefault(false, List.of()));
+        var queues = groups.stream().filter(SourceAdmin.Group::isQueue);
+        notes.add("queues-not-copied", queues.map(SourceAdmin.Group::name));
     }
 }

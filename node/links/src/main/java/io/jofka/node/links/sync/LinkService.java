@@ -47,7 +47,7 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
             return views.current(context.sources().ask(link, source -> SourceView.read(context, link, source)), found);
         } catch (SourceException e) {
             if (found.errors().stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
-                found.error("copy-failed", "Node " + context.platform().nodeId() + ": " + e.getMessage(), "");
+                found.add("copy-failed", "", "Node " + context.platform().nodeId() + ": " + e.getMessage());
             }
             return views.stored(found);
         }
@@ -82,15 +82,12 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         List<String> replaced = replacedBy(link, context.image());
         NewTopics plan = NewTopics.plan(context, link, source, replaced);
         Report report = new LinkNotes(context, link).of(admin, plan.planned());
-        report.change("Delete these links, which have no copies left: %s.", replaced);
+        report.change("Delete these links, which have no copies left: %s.", replaced.stream());
         report.change(
                 "Create these topics as copies: %s.",
-                plan.created().stream().map(SourceTopic::name).toList());
-        report.change(
-                "Make these topics read-only copies"
-                        + (discards ? ", and copy them again if they have records that the source lacks" : "")
-                        + ": %s.",
-                plan.adopted().keySet().stream().map(SourceTopic::name).toList());
+                plan.created().stream().map(SourceTopic::name));
+        String again = discards ? ", and copy them again if they have records that the source lacks" : "";
+        report.change("Make these topics read-only copies" + again + ": %s.", plan.adopted().keySet().stream().map(SourceTopic::name));
         if (link.getAcls()) {
             report.add(AclSync.run(context, link, admin.acls(), true));
         }
@@ -199,8 +196,8 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         Promoter promoter = new Promoter(context, link, patterns, reports);
         if (Promoter.selected(image, link, patterns).isEmpty() && (acceptsLoss || !promoter.lacksCopies())) {
             topics.keySet().removeIf(topic -> !Wildcards.matches(patterns, topic));
-            Report report = new Report().note("promoted-already", "The topics are promoted already.", "");
-            report.add(acceptsLoss ? promoter.skippedTopics() : new Report());
+            Report report = new Report().add("promoted-already");
+            report.add("never-copied", acceptsLoss ? promoter.skipped() : List.of());
             return new Promotion(List.copyOf(topics.values()), List.of(), report.notes(), List.of(), report.findings());
         }
         return acceptsLoss

@@ -86,32 +86,11 @@ record LinkViews(LinkContext context, LinkRow link) {
                     : null;
             topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, reason, sourceOnly));
         });
-        Report report = new Report();
-        report.error(
-                "no-leader",
-                "These partitions of the source have no leader: %s.",
-                "Start its brokers.",
-                SourceAdmin.partitions(source.topics().values()).stream()
-                        .filter(one -> hasPromoted && !source.ends().containsKey(one))
-                        .toList());
-        report.note(
-                "no-match",
-                "The link's user sees no topic of the source that matches %s.",
-                "",
-                link.getTopicsList().stream()
-                        .filter(pattern -> source.topics().keySet().stream()
-                                .noneMatch(name -> Wildcards.matches(List.of(pattern), name)))
-                        .toList());
-        report.note(
-                "topic-only-here",
-                "The source does not have these selected topics, which stay writable here: %s.",
-                "",
-                image.topics().stream()
-                        .map(TopicImage::name)
-                        .filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name))
-                        .sorted()
-                        .toList());
-        return info(topics.values(), report.add(found));
+        var silent = SourceAdmin.partitions(source.topics().values()).stream().filter(one -> hasPromoted && !source.ends().containsKey(one));
+        var unmatched = link.getTopicsList().stream().filter(pattern -> source.topics().keySet().stream().noneMatch(name -> Wildcards.matches(List.of(pattern), name)));
+        var onlyHere = image.topics().stream().map(TopicImage::name).filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name));
+        Report report = new Report().add("source-without-leader", silent).add("no-match", unmatched);
+        return info(topics.values(), report.add("topics-only-here", onlyHere).add(found));
     }
 
     /** With what only the source has. */

@@ -51,23 +51,16 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
     /** What the nodes have found when they last copied. */
     Report of(String link) {
         Report all = new Report();
-        byNode.forEach((node, report) -> report.map(known -> of(known, link))
-                .ifPresentOrElse(
-                        known -> {
-                            known.getErrorsList().stream()
-                                    .distinct()
-                                    .forEach(error -> all.error("copy-failed", "Node " + node + ": " + error, ""));
-                            known.getFindingsList()
-                                    .forEach(row -> all.findings()
-                                            .add(new Finding(
-                                                    row.getSeverity(),
-                                                    row.getCode(),
-                                                    row.getSubject(),
-                                                    (row.getSeverity().equals("error") ? "Node " + node + ": " : "")
-                                                            + row.getMessage(),
-                                                    row.getRemedy())));
-                        },
-                        () -> all.error("node-unavailable", "Node " + node + " does not answer.", "")));
+        byNode.forEach((node, answer) -> {
+            LinkReport report = of(answer.orElse(NodeReport.getDefaultInstance()), link);
+            String prefix = "Node " + node + ": ";
+            all.add("node-unavailable", answer.isEmpty() ? List.of(node) : List.of());
+            report.getErrorsList().forEach(error -> all.add("copy-failed", "", prefix + error));
+            for (FindingRow row : report.getFindingsList()) {
+                String message = (row.getSeverity().equals("error") ? prefix : "") + row.getMessage();
+                all.findings().add(new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy()));
+            }
+        });
         return all;
     }
 

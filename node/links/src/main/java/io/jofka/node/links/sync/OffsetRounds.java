@@ -61,7 +61,7 @@ final class OffsetRounds {
         waiting = reached.isEmpty() ? older.or(() -> newer) : newer.filter(one -> !one.isReached(local));
         Report report = reached.or(() -> newer)
                 .map(one -> commit(groups, one, reached.isPresent()))
-                .orElseGet(OffsetSnapshot::noLeader);
+                .orElseGet(() -> new Report().add("offsets-without-leader"));
         // the lag already shows a copy that is behind
         waiting.filter(one -> one.behind(local).isEmpty() && context.wallMs() - one.takenMs() > QUIET_ROUNDS * periodMs)
                 .ifPresent(one -> report.add(one.obstacles(local)));

@@ -31,13 +31,7 @@ record OffsetSnapshot(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Map<SourcePartition, Long> ends,
         Set<SourcePartition> unrelated) {
-    static Report noLeader() {
-        return new Report()
-                .error(
-                        "no-leader",
-                        "The offsets of groups are not copied while a partition of the source has no leader.",
-                        "Start its brokers.");
-    }
+    
 
     /** Empty if a partition of the source does not answer. */
     static Optional<OffsetSnapshot> take(
@@ -101,17 +95,6 @@ record OffsetSnapshot(
 
     /** Says why the offsets cannot be copied yet; empty if they can. */
     Report obstacles(Map<SourcePartition, PartitionOffsets> local) {
-        Report report = new Report();
-        report.error(
-                "copy-behind",
-                "The offsets of groups wait until these partitions have caught up: %s.",
-                "",
-                behind(local));
-        report.error(
-                "open-transaction",
-                "The offsets of groups wait for open transactions in %s.",
-                "From Kafka 3.0 on, the link need not wait if its user may describe all transactional ids.",
-                heldByTransactions(local));
-        return report;
+        return new Report().add("offsets-wait-for-records", behind(local)).add("offsets-wait-for-transactions", heldByTransactions(local));
     }
 }

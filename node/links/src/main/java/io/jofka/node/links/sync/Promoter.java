@@ -1,5 +1,12 @@
 package io.jofka.node.links.sync;
 
+import java.util.stream.Collectors;
+import io.jofka.api.model.Finding;
+import java.time.Instant;
+import com.google.common.collect.Maps;
+import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.state.Sentences;
+import java.util.TreeMap;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.LinkedTopic;
 import io.jofka.api.model.Promotion;
@@ -20,7 +27,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,23 +68,14 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         }
     }
 
-    private List<String> skipped() {
+    /** As of the last round. */ List<String> skipped() {
         return new LinkViews(context, link)
                 .skipped().keySet().stream()
                         .filter(name -> Wildcards.matches(patterns, name))
                         .toList();
     }
 
-    /** Names what a failover leaves behind. */
-    Report skippedTopics() {
-        Report report = new Report();
-        report.note(
-                "topic-skipped",
-                "These topics were never copied, so none of their records at the source are here: %s.",
-                "",
-                skipped());
-        return report;
-    }
+    
 
     /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
     Promotion planned(boolean dryRun, int waitMs) {
@@ -133,13 +130,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 () -> new GroupSync(context, link, source, check.copies(), false)
                         .run(check.offsets(), GroupSync.ALL_SAFE, dryRun),
                 () -> copyRemainingOffsets(source, check, dryRun),
-                () -> dryRun || check.isConfirmedBy(check(source))
-                        ? new Report()
-                        : new Report()
-                                .error(
-                                        "source-in-use",
-                                        "Clients are still writing or committing at the source.",
-                                        "Stop them."));
+                () -> new Report().addIf(!dryRun && !check.isConfirmedBy(check(source)), "source-in-use"));
         for (Supplier<Report> step : steps) {
             if (dryRun || !report.hasErrors()) {
                 report.add(step.get());
@@ -154,11 +145,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
 
     private Report awaitRound(Optional<Announcement> announcement) {
         announcement.ifPresent(Announcement::renew);
-        return announcement.isPresent() && reports.get().mayBeCommitting(link.getName())
-                ? new Report()
-                        .error("node-unavailable", "A node is still copying offsets of groups, or does not answer.", "")
-                : new Report();
-    }
+        return new Report().addIf(announcement.isPresent() && reports.get().mayBeCommitting(link.getName()), "round-running"); }
 
     /** An application whose results are promoted may read other copies, and would write its last results again if its offsets were a round old. */
     private Report copyRemainingOffsets(SourceAdmin source, PromotionCheck check, boolean dryRun) {
@@ -170,7 +157,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         }
         Optional<OffsetSnapshot> snapshot = OffsetSnapshot.take(context, link, source, check.source(), copies);
         if (snapshot.isEmpty()) {
-            return OffsetSnapshot.noLeader();
+            return new Report().add("offsets-without-leader");
         }
         long deadlineNanos = nanos() + CATCH_UP_NANOS;
         GroupSync groups;
@@ -195,9 +182,7 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     Promotion acceptingLoss(boolean isRehearsal, boolean dryRun) {
         List<TopicCopy> copies = selected(context.image(), link, patterns);
         var local = context.offsetsOf(copies);
-        Report report = skippedTopics()
-                .add(FailoverLosses.of(copies, local, LinkRows.progress(context.image(), link.getName())))
-                .add(new LinkNotes(context, link).general());
+        Report report = losses(copies, local).add(new LinkNotes(context, link).general());
         addChange(copies, isRehearsal, report);
         if (!dryRun) {
             promote(copies, local, isRehearsal, _ -> {}, report);
@@ -205,24 +190,35 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         return result(copies, report);
     }
 
-    private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
-        report.change(
-                "Make these topics writable: %s.",
-                copies.stream().map(TopicCopy::name).toList());
-        if (isRehearsal) {
-            report.note(
-                    "rehearsal",
-                    "These topics are not copied until the rehearsal ends.",
-                    "End it with 'jofka link reset'.");
-        } else if (copies.size()
-                == LinkRows.copies(context.image(), link.getName()).size()) {
-            report.note("link-finished", "No copy is left, so from now on the link only watches its source.", "");
-        } else if (link.getAcls() && !link.getIsStandby()) {
-            report.note(
-                    "acls-held-back",
-                    "From now on, the link copies only changes of ACLs that restrict the access to topics that are not promoted.",
-                    "If this cluster is a standby, give the link that purpose.");
+    /** What a promotion without the source loses, from what the last rounds have stored. */
+    private Report losses(List<TopicCopy> copies, Map<SourcePartition, PartitionOffsets> local) {
+        ProgressRow progress = LinkRows.progress(context.image(), link.getName());
+        Report report = new Report().add("never-copied", skipped());
+        if (progress.getErrorsCount() > 0) {
+            String since = Instant.ofEpochMilli(progress.getErrorsSinceMs()).toString();
+            report.add("link-had-errors", since, String.join(" ", progress.getErrorsList()));
         }
+        progress.getNotesList().forEach(note -> report.add("sites-differ", "", note));
+        Map<Long, List<String>> byTime = new TreeMap<>();
+        for (TopicCopy copy : copies) {
+            long completeMs = LinkRows.completeUntilMs(progress, copy.name());
+            byTime.computeIfAbsent(completeMs, _ -> new ArrayList<>()).add(copy.name());
+            if (!copy.isFollowing()) {
+                report.add("stopped-copy-promoted", copy.name(), copy.stopReason());
+            }
+        }
+        byTime.forEach((ms, names) -> report.add(ms == 0 ? "never-complete" : "records-missing", Sentences.list(names), Instant.ofEpochMilli(ms).toString()));
+        var open = Maps.filterValues(local, one -> one.lastStableOffset() < one.highWatermark()).entrySet().stream();
+        report.add("transactions-aborted", open.map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")"));
+        String time = "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
+        return report.add("offsets-older", "", progress.getOffsetsMs() == 0 ? "were copied last" : time);
+    }
+
+    private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
+        boolean isLast = copies.size() == LinkRows.copies(context.image(), link.getName()).size();
+        report.change("Make these topics writable: %s.", copies.stream().map(TopicCopy::name));
+        report.addIf(isRehearsal, "rehearsal").addIf(isLast && !isRehearsal, "link-finished");
+        report.addIf(!isLast && !isRehearsal && link.getAcls() && !link.getIsStandby(), "acls-held-back");
     }
 
     private void promote(
@@ -242,10 +238,8 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                                 "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile."));
                 LinkedTopicRow.Builder promoted = row.toBuilder().setIsRehearsal(isRehearsal);
                 if (row.getState() != LinkedTopicRow.State.PROMOTED) {
-                    promoted.setState(LinkedTopicRow.State.PROMOTED)
-                            .clearConfigs()
-                            .addAllPromotedEnds(ends(copy, local))
-                            .putAllAbortedFrom(openTransactions(copy, local));
+                    promoted.setState(LinkedTopicRow.State.PROMOTED).clearConfigs();
+                    addEnds(copy, local, promoted);
                 }
                 // the end of a copy that has diverged does not tell which records it lacks
                 String detail =
@@ -262,31 +256,18 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                                 .build());
             }
         });
-        report.note(
-                "no-leader",
-                "These topics accept records once their partitions have leaders: %s.",
-                "",
+        report.add("leaders-pending",
                 awaitLeaders(copies));
     }
 
-    private static Map<Integer, Long> openTransactions(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
-        Map<Integer, Long> starts = new HashMap<>();
+    private static void addEnds(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local, LinkedTopicRow.Builder row) {
         for (int number = 0; number < copy.topic().partitions().size(); number++) {
-            PartitionOffsets offsets =
-                    local.getOrDefault(new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN);
-            if (offsets.lastStableOffset() < offsets.highWatermark()) {
-                starts.put(number, offsets.lastStableOffset());
+            PartitionOffsets at = local.getOrDefault(new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN);
+            row.addPromotedEnds(Math.max(0, at.highWatermark()));
+            if (at.lastStableOffset() < at.highWatermark()) {
+                row.putAbortedFrom(number, at.lastStableOffset());
             }
         }
-        return starts;
-    }
-
-    private static List<Long> ends(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
-        return copy.topic().partitions().stream()
-                .map(one ->
-                        local.getOrDefault(new SourcePartition(copy.name(), one.partition()), PartitionOffsets.UNKNOWN))
-                .map(offsets -> Math.max(0, offsets.highWatermark()))
-                .toList();
     }
 
     /** Returns the topics that are not writable in time. */
@@ -305,15 +286,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
 
     private Promotion result(List<TopicCopy> copies, Report report) {
         Map<String, LinkedTopic> views = new LinkViews(context, link).storedTopics();
-        return new Promotion(
-                copies.stream()
-                        .flatMap(copy -> Optional.ofNullable(views.get(copy.name())).stream())
-                        .toList(),
-                report.errors(),
-                report.notes().stream().distinct().toList(),
-                report.firstChanges(),
-                report.findings().stream().distinct().toList());
-    }
+        views.keySet().retainAll(copies.stream().map(TopicCopy::name).collect(Collectors.toSet()));
+        List<Finding> findings = report.findings().stream().distinct().toList();
+        return new Promotion(List.copyOf(views.values()), report.errors(), report.notes(), report.firstChanges(), findings); }
 
     /** Returns false if the time is up. */
     private boolean pause(long deadlineNanos) {

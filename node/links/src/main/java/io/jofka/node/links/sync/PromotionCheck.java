@@ -31,7 +31,7 @@ record PromotionCheck(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Report report) {
 
-    private static final String WAIT = "Wait for the link.";
+    
 
     static PromotionCheck run(
             LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin, NodeReports reports) {
@@ -42,28 +42,14 @@ record PromotionCheck(
                 link.getGroupsCount() == 0 ? List.of() : admin.groups(GroupSync.selection(link));
         PromotionCheck check = new PromotionCheck(
                 copies, source, context.offsetsOf(copies), within(names, admin.offsets(groups, false)), new Report());
-        if (link.getPaused()) {
-            check.report.error("link-paused", "The link is paused.", "Resume it.");
-        }
+        check.report.addIf(link.getPaused(), "link-paused");
         NewTopics plan = NewTopics.plan(context, link, source);
         plan.skipped().entrySet().stream()
                 .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
                 .limit(Sentences.MAX_ITEMS)
-                .forEach(topic -> check.report
-                        .findings()
-                        .add(Finding.error(
-                                "topic-skipped",
-                                topic.getKey(),
-                                "Topic " + topic.getKey() + " is not copied. " + topic.getValue(),
-                                "To promote without it, exclude it from the link, or name the other topics.")));
-        check.report.error(
-                "copy-behind",
-                "These topics are not copied yet: %s.",
-                WAIT,
-                plan.planned().stream()
-                        .map(SourceTopic::name)
-                        .filter(name -> Wildcards.matches(patterns, name))
-                        .toList());
+                .forEach(topic -> check.report.add("topic-skipped", topic.getKey(), topic.getValue()));
+        check.report.add("topics-not-copied",
+                plan.planned().stream().map(SourceTopic::name).filter(name -> Wildcards.matches(patterns, name)));
         check.topics(new TopicSync(context, link, source), context.image());
         check.partitions(admin.ends(check.sourceTopics(), true), reports);
         requireStopped(admin, groups, names, check.offsets, check.report);
@@ -82,17 +68,10 @@ record PromotionCheck(
             Set<String> topics,
             Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
             Report report) {
-        report.error(
-                "source-has-members",
-                "These groups have members at the source: %s.",
-                "Stop them. Kafka Streams stays in its group until its session ends, after 45 seconds.",
+        report.add("source-has-members",
                 groups.stream()
                         .filter(group -> group.hasMembers() && offsets.containsKey(group.name()))
-                        .map(SourceAdmin.Group::name)
-                        .toList());
-        if (!report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true)))) {
-            report.error("source-in-use", "Offsets of groups are still changing at the source.", "Stop its consumers.");
-        }
+                        .map(SourceAdmin.Group::name)); report.addIf(!report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true))), "source-commits");
     }
 
     static Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> within(
@@ -112,12 +91,7 @@ record PromotionCheck(
         List<String> different = new ArrayList<>();
         for (TopicCopy copy : copies) {
             if (!copy.isFollowing()) {
-                report.findings()
-                        .add(Finding.error(
-                                "copy-stopped",
-                                copy.name(),
-                                copy.stopReason(),
-                                "Reset it, delete it, or promote it with acceptLoss."));
+                report.add("copy-stopped", copy.name(), copy.stopReason());
             } else if (source.of(copy.name(), copy.row()).isEmpty()
                     || !sync.updated(image, copy.name(), copy.row()).equals(Optional.of(copy.row()))
                     || copy.topic().partitions().size() < copy.row().getPartitions()
@@ -125,10 +99,7 @@ record PromotionCheck(
                 different.add(copy.name());
             }
         }
-        report.error(
-                "copy-behind",
-                "These topics do not have the partitions or settings of the source yet: %s.",
-                WAIT,
+        report.add("settings-behind",
                 different);
     }
 
@@ -143,36 +114,22 @@ record PromotionCheck(
             if (end == null || stable == null || here == null) {
                 silent.add(partition);
             } else if (here.highWatermark() != end || stable > end) {
-                unequal.add(partition + " (" + here.highWatermark() + " here, "
-                        + (here.highWatermark() == Math.max(end, stable) ? "still growing" : Math.max(end, stable))
-                        + " there)");
+                long there = here.highWatermark() == end ? stable : end;
+                unequal.add(partition + " (" + here.highWatermark() + " here, " + there + " there)");
             } else if (stable < end) {
                 open.add(partition);
             }
         }
-        report.error(
-                "no-leader",
-                "These partitions have no leader, here or at the source: %s.",
-                "Start their brokers.",
+        report.add("no-leader",
                 silent);
-        report.error(
-                "copy-behind",
-                "These partitions do not end where they end at the source: %s.",
-                "Stop their producers.",
+        report.add("ends-differ",
                 unequal);
-        report.error(
-                "open-transaction",
-                "These partitions have an open transaction: %s.",
-                "End it, or wait for its timeout.",
+        report.add("open-transaction",
                 open);
         if (!report.hasErrors()) {
-            report.error(
-                    "copy-behind",
-                    "These partitions are not compared with the source yet: %s.",
-                    WAIT,
+            report.add("not-compared",
                     copies.stream()
-                            .flatMap(copy -> reports.uncompared(copy).stream())
-                            .toList());
+                            .flatMap(copy -> reports.uncompared(copy).stream()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.Finding;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.links.kafka.SourceTopic;
@@ -75,7 +74,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                     created.put(topics.get(i), ok.value().id());
                 case Outcome.Rejected<CreatedTopic> no when no.fault() == Fault.TOPIC_ALREADY_EXISTS -> {}
                 case Outcome.Rejected<CreatedTopic> no ->
-                    errors.findings().add(failure(topics.get(i).name(), "created", no));
+                    errors.add("topic-failed", topics.get(i).name(), Sentences.withFullStop("created here: " + no.detail()));
             }
         }
         return created;
@@ -199,17 +198,11 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     private static <T> void check(TopicCopy copy, CompletableFuture<TopicAdmin.AdminResult<T>> change, Report errors) {
         if (change.join().outcomes().getFirst() instanceof Outcome.Rejected<T> no
                 && no.fault() != Fault.PRECONDITION_FAILED) {
-            errors.findings().add(failure(copy.name(), "changed", no));
+            errors.add("topic-failed", copy.name(), Sentences.withFullStop("changed here: " + no.detail()));
         }
     }
 
-    private static Finding failure(String topic, String verb, Outcome.Rejected<?> rejection) {
-        return Finding.error(
-                "topic-failed",
-                topic,
-                Sentences.withFullStop("Topic " + topic + " cannot be " + verb + " here: " + rejection.detail()),
-                "");
-    }
+    
 
     CopiedConfigs configs(SourceTopic topic) {
         return CopiedConfigs.of(
