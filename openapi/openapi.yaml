@@ -2662,6 +2662,18 @@ paths:
       responses:
         '200': {description: "The highest id afterwards", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/imports:
+    post:
+      operationId: importSchemas
+      x-right: alter-configs cluster, inside
+      tags: [Schemas]
+      summary: Import a subject, the settings or the ids of another registry
+      description: "For `jofka import registry`. Adds what is missing, with its ids, and can be repeated. If a finding is an error, nothing is stored. The body may have 16 MiB."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaImport'}}}}
+      parameters: [{name: dryRun, in: query, description: "Return the plan, but store nothing", schema: {type: boolean, default: false}}]
+      responses:
+        '200': {description: "The plan", content: {application/json: {schema: {$ref: '#/components/schemas/SchemaImportPlan'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
   /schemas/ids/{id}:
     parameters: [{$ref: '#/components/parameters/SchemaId'}]
     get:
@@ -4676,6 +4688,16 @@ components:
         registry: {type: boolean, description: "Whether schemas are copied"}
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "0 removes the limit"}
       example: {paused: true}
+    Finding:
+      type: object
+      description: Something that a comparison of two clusters has found
+      required: [severity, code, subject, message, remedy]
+      properties:
+        severity: {type: string, description: "error if it keeps something from being copied or promoted, otherwise note"}
+        code: {type: string, description: "The kind of finding, such as group-has-members"}
+        subject: {type: string, description: "The name of what it is about. Empty if it is about several things"}
+        message: {type: string}
+        remedy: {type: string, description: "What to do. Empty if there is nothing to do"}
     LinkInfo:
       type: object
       description: A link and the state of its topics
@@ -5865,6 +5887,23 @@ components:
       properties:
         maxId: {type: integer, format: int32}
         deleted: {type: array, items: {type: string}, description: "Permanently deleted ids, each with hashes of its GUID and its schema. At most 100 in a request"}
+    SchemaImport:
+      type: object
+      properties:
+        subject: {type: string, description: "The subject to import. Empty for the global settings"}
+        versions: {type: array, items: {$ref: '#/components/schemas/SchemaAttachment'}, description: "Versions of the subject and all that they reference, each as its registry returns it, with subject and deleted"}
+        settings: {type: array, items: {$ref: '#/components/schemas/SchemaAttachment'}, description: "Objects with a subject and its values, which are the members of its configuration and its mode"}
+        maxId: {type: integer, format: int32, description: "The highest id that the other registry has issued"}
+        deletedIds: {type: array, items: {type: string}, description: "As in deleted of MaxSchemaId"}
+        revive: {type: boolean, description: "Whether versions that are soft-deleted only here come back, also if the subject has live ones"}
+    SchemaImportPlan:
+      type: object
+      required: [changes, versions, findings, revive]
+      properties:
+        changes: {type: array, items: {type: string}, description: "A sentence for each change"}
+        versions: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}, description: "Those that are added"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        revive: {type: boolean, description: "The value for further parts of the same subject"}
     CompatibilityResult:
       type: object
       required: [is_compatible]

@@ -1,8 +1,7 @@
 package io.jofka.cli;
 
+import io.jofka.api.model.Finding;
 import io.jofka.cli.registry.RegistryImport;
-import io.jofka.cli.registry.RegistryReader;
-import io.jofka.cli.registry.SavedRegistry;
 import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.Profile;
 import io.jofka.sdk.error.JofkaException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,18 +80,20 @@ final class ImportCommands {
                             description = "Copy the rest if Jofka cannot take everything, such as contexts.")
                     boolean skips,
             @Option(names = "--dry-run", description = "Check both sides, and change nothing.") boolean isDryRun) {
-        RegistryImport copy;
+        RegistryImport copy = new RegistryImport();
+        List<Finding> findings;
+        Predicate<Finding> stops = one -> one.blocks() || (!skips && one.code().equals("schema-unsupported"));
         try (Nodes from = Main.nodes(source.config().timeout(main.timeout()));
                 Nodes to = main.nodes();
                 Progress progress = main.progress()) {
-            RegistryReader reader = new RegistryReader(from);
-            copy = new RegistryImport(to, read(reader, source.address, progress), skips);
+            read(copy, from, source.address, progress);
             progress.show("Checking the schemas");
-            List<String> obstacles = copy.check();
+            findings = copy.check(to);
             progress.clear();
-            reader.unsupported().forEach(what -> main.warn("Cannot import " + what));
-            obstacles.forEach(main::warn);
-            if (!obstacles.isEmpty() || (!skips && !reader.unsupported().isEmpty())) {
+            if (findings.stream().anyMatch(stops)) {
+                findings.stream()
+                        .filter(one -> one.blocks() || one.code().equals("schema-unsupported"))
+                        .forEach(one -> main.warn(one.message()));
                 throw new StoppedException(
                         ExitCode.REFUSED,
                         "Nothing was imported."
@@ -101,19 +103,27 @@ final class ImportCommands {
                         null);
             }
             if (!isDryRun) {
-                run(copy, progress);
+                run(copy, to, progress);
             }
         }
-        copy.notes().forEach(main::warn);
+        findings.forEach(one -> main.warn(one.message()));
+        int versions = copy.added().size();
+        long subjects = copy.added().stream()
+                .map(RegistryImport.Version::subject)
+                .distinct()
+                .count();
         if (main.out().json()) {
-            main.out().json(Map.of("versions", copy.added()));
+            main.out().json(Map.of("versions", versions));
         }
-        main.out().printMessage((isDryRun ? "Would import " : "Imported ") + copy.summary() + ".");
+        main.out()
+                .printMessage((isDryRun ? "Would import " : "Imported ") + versions + " schema version"
+                        + (versions == 1 ? "" : "s") + " of " + subjects
+                        + (subjects == 1 ? " subject." : " subjects."));
     }
 
-    private static SavedRegistry read(RegistryReader reader, String address, Progress progress) {
+    private static void read(RegistryImport copy, Nodes from, String address, Progress progress) {
         try {
-            return reader.read(subject -> progress.show("Reading " + subject));
+            copy.read(from, subject -> progress.show("Reading " + subject));
         } catch (JofkaException e) {
             String why = Main.errorMessage(e).replace("A gateway between this client and the node", "It");
             throw new StoppedException(
@@ -123,9 +133,9 @@ final class ImportCommands {
         }
     }
 
-    private static void run(RegistryImport copy, Progress progress) {
+    private static void run(RegistryImport copy, Nodes to, Progress progress) {
         try {
-            copy.run(subject -> progress.show("Importing " + subject));
+            copy.run(to, subject -> progress.show("Importing " + subject));
         } catch (IOException | JofkaException e) {
             String why = e instanceof JofkaException rejected ? Main.errorMessage(rejected) : e.getMessage();
             throw new StoppedException(

@@ -244,6 +244,7 @@ final class Examples {
         send("checkCompatibility", "", SCHEMA);
         send("checkCompatibilityWithVersion", "", SCHEMA);
         send("raiseMaxSchemaId", "import=true", "{'maxId':100}");
+        send("importSchemas", "dryRun=true", "{'maxId':200}");
         send("updateRegistryConfig", "", "{'compatibility':'FULL'}");
         send("updateSubjectConfig", "", "{'compatibility':'NONE'}");
         send("updateRegistryMode", "", "{'mode':'READWRITE'}");

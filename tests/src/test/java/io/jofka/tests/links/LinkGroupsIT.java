@@ -347,10 +347,22 @@ class LinkGroupsIT {
                 .orFail();
         Await.until(
                 Site.DEADLINE,
+                "the new schema replaces the old one",
+                () -> west.node.api().get(subject + "/versions/1").text().contains("string"));
+        west.node
+                .api()
+                .post(subject + "/versions", "{\"schema\":\"[\\\"string\\\"]\"}")
+                .orFail();
+        east.node
+                .api()
+                .post(subject + "/versions", "{\"schema\":\"\\\"bytes\\\"\"}")
+                .orFail();
+        Await.until(
+                Site.DEADLINE,
                 "a failover would name the conflict",
                 () -> west.cli("link promote replaced --accept-loss --dry-run")
                         .ok()
-                        .contains("Version 1 of subject replaced-value"));
+                        .contains("Version 2 of subject replaced-value"));
         try (KafkaProducer<String, String> producer = east.site.transactional("replaced")) {
             producer.beginTransaction();
             Site.send(producer, "replaced", "aborted by the failover");
@@ -365,10 +377,15 @@ class LinkGroupsIT {
                 containsString("Only the source has partition 0 from offset 2 (up to offset 2,"));
         west.cli("link delete replaced").ok();
 
+        theWayBackReplacesTheSecondVersion(subject);
+        failOver(east, "replaced");
+    }
+
+    private static void theWayBackReplacesTheSecondVersion(String subject) throws IOException {
         int lostId =
-                east.node.api().get(subject + "/versions/1").json().path("id").asInt();
+                east.node.api().get(subject + "/versions/2").json().path("id").asInt();
         int keptId =
-                west.node.api().get(subject + "/versions/1").json().path("id").asInt();
+                west.node.api().get(subject + "/versions/2").json().path("id").asInt();
         east.connect("replaced", west.site);
         Files.writeString(
                 east.connection("replaced"), "\nschema.registry.url=" + west.node.rest(), StandardOpenOption.APPEND);
@@ -378,7 +395,7 @@ class LinkGroupsIT {
                 "the way back replaces the version",
                 () -> east.node
                                 .api()
-                                .get(subject + "/versions/1")
+                                .get(subject + "/versions/2")
                                 .json()
                                 .path("id")
                                 .asInt()
@@ -386,7 +403,6 @@ class LinkGroupsIT {
         assertThat(
                 east.node.api().get("//schemas/ids/" + lostId + "/subjects").text(),
                 containsString("replaced-value.lost-" + lostId));
-        failOver(east, "replaced");
     }
 
     @Test

@@ -190,8 +190,8 @@ class MovingSchemasIT {
             EmbeddedCli cli = new EmbeddedCli(proxy.address(), old.folder());
             String line = "import registry --from " + source.rest();
             assertThat(cli.run(line + " --dry-run").ok(), is("Would import 4 schema versions of 3 subjects.\n"));
-            // the highest id, four versions and three settings
-            for (int change = 1; change <= 8; change++) {
+            // the highest id, the global settings, and three subjects, of which one brings what it references
+            for (int change = 1; change <= 5; change++) {
                 assertThat(cli.run(line).failed(6), containsString("repeat the command"));
                 assertThat(changes.get(), is(change));
                 assertThat(registry(target), everyItem(not(containsString("IMPORT"))));

@@ -18,6 +18,7 @@ import io.jofka.node.links.sync.LinkContext;
 import io.jofka.node.links.sync.LinkService;
 import io.jofka.node.links.sync.LinkSync;
 import io.jofka.node.links.sync.NodeReports;
+import io.jofka.node.links.sync.UnknownSchemas;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.registry.Registry;
@@ -80,6 +81,7 @@ public final class Links implements NodeFeature {
                 new Sources(directory),
                 new GroupCalls(node.feature(Groups.class).coordinators()),
                 node.feature(Registry.class).imports());
+        context.schemas().reads().sources().add(new UnknownSchemas(context)::copy);
         copying = new CopyContext(
                 platform,
                 node.broker(),

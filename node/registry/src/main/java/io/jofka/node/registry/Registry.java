@@ -80,9 +80,11 @@ public final class Registry implements NodeFeature {
         Supplier<RegistryChanges> changes = Suppliers.memoize(
                 () -> new RegistryChanges(reads, parsing.get(), new CommandForwarding(platform, committer.get())));
         RegistrationRights rights = new RegistrationRights(subject -> protectsTypedTopics
-                && TypedTopics.isUsedByTypedTopic(platform.images().current(), subject));
+                && TypedTopics.isUsedByTypedTopic(
+                        platform.images().current(), subject.replaceFirst("\\.lost-\\d+$", "")));
+        SchemaImports imports = new SchemaImports(reads, changes, maxBytes);
         Supplier<RegistryService> service = Suppliers.memoize(
-                () -> new RegistryService(platform.data(), reads, parsing.get(), changes.get(), rights));
+                () -> new RegistryService(platform.data(), reads, parsing.get(), changes.get(), rights, imports));
         CommandForwarding.serve(platform.net(), committer);
         for (String root : CompatibleApi.REGISTRY.roots()) {
             extensions.service(
@@ -96,8 +98,6 @@ public final class Registry implements NodeFeature {
                 .description("Size of the registry, which " + MAX_BYTES + " limits")
                 .register(platform.node().metrics());
         return new Services(
-                new ImageCatalog(reads, parsing),
-                new CallerSchemas(reads, parsing, changes, rights),
-                new SchemaImports(reads, changes));
+                new ImageCatalog(reads, parsing), new CallerSchemas(reads, parsing, changes, rights), imports);
     }
 }

@@ -35,8 +35,9 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
     /** @param any whether any resource of the type will do */
     public record Permission(AclOperation operation, ResourceType type, boolean any, boolean ofSubject) {}
 
-    /** The topic whose ACLs apply to a subject of the schema registry. */
-    public static String topicOf(String subject) {
+    /** The topic whose ACLs apply to a subject of the schema registry, also after a link has moved a version to SUBJECT.lost-ID. */
+    public static String topicOf(String name) {
+        String subject = name.contains(".lost-") ? name.replaceFirst("(?<=.)\\.lost-\\d+$", "") : name;
         int dash = subject.lastIndexOf('-');
         return dash > 0 && (subject.endsWith("-key") || subject.endsWith("-value"))
                 ? subject.substring(0, dash)

@@ -1,10 +1,8 @@
 package io.jofka.node.links.kafka;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -13,8 +11,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -72,16 +68,8 @@ public final class SourceRegistry implements AutoCloseable {
         }
     }
 
-    /** The path of a subject, or of its settings. */
-    public static String path(String root, String subject) {
-        return subject.isEmpty()
-                ? root
-                : root + "/"
-                        + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    /** Empty if the response is 404. */
-    public Optional<JsonNode> find(String path) {
+    /** The JSON at a path, as maps and lists. Empty if the response is 404. */
+    public Optional<Object> find(String path) {
         String action = "Reading " + url + path;
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "application/json");
@@ -91,10 +79,17 @@ public final class SourceRegistry implements AutoCloseable {
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
         try {
             HttpResponse<byte[]> response = pending.get(SourceSettings.TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            if (response.statusCode() != 200 && response.statusCode() != 404) {
+            if (path.startsWith("/subjects?")
+                    && (response.statusCode() == 404
+                            || (response.statusCode() == 200
+                                    && !JSON.readTree(response.body()).isArray()))) {
+                throw new SourceException("There is no schema registry at " + url + ".");
+            } else if (response.statusCode() != 200 && response.statusCode() != 404) {
                 throw new SourceException(action + " failed with status " + response.statusCode() + ".");
             }
-            return response.statusCode() == 404 ? Optional.empty() : Optional.of(JSON.readTree(response.body()));
+            return response.statusCode() == 404
+                    ? Optional.empty()
+                    : Optional.ofNullable(JSON.readValue(response.body(), Object.class));
         } catch (ExecutionException | TimeoutException | IOException e) {
             pending.cancel(true);
             throw SourceException.of(action, e);
@@ -102,20 +97,6 @@ public final class SourceRegistry implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw SourceException.of(action, stopping);
         }
-    }
-
-    /** With those that are soft-deleted. A registry may limit the length of a list, or ignore the offset. */
-    public SortedSet<String> subjects() {
-        SortedSet<String> all = new TreeSet<>();
-        for (boolean hasGrown = true; hasGrown; ) {
-            hasGrown = all.addAll(find("/subjects?deleted=true&offset=" + all.size())
-                    .filter(JsonNode::isArray)
-                    .orElseThrow(() -> new SourceException("There is no schema registry at " + url + "."))
-                    .valueStream()
-                    .map(JsonNode::asText)
-                    .toList());
-        }
-        return all;
     }
 
     @Override

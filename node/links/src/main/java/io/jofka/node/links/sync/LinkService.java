@@ -91,9 +91,9 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
                             .onlyHere(acls).stream().map(AclSync::text).toList());
         }
         if (link.getRegistry()) {
-            SchemaSync.Result schemas = new SchemaSync(context).run(link, admin.registry(), true);
-            errors.addAll(schemas.conflicts());
-            notes.addAll(schemas.unsupported());
+            var schemas = new SchemaSync(context).run(link, admin.registry(), true);
+            errors.addAll(schemas.errors());
+            notes.addAll(schemas.notes());
         }
         if (dryRun) {
             Lists.partition(plan.created(), LinkTable.ROWS_PER_CHANGE)

@@ -157,7 +157,7 @@ public final class LinkSync implements AutoCloseable {
 
     private List<String> copySchemas(LinkRow link, SourceAdmin admin) {
         try {
-            return schemas.runIfDue(link, admin.registry()).all();
+            return schemas.runIfDue(link, admin.registry()).errors();
         } catch (SourceException e) {
             // the next round reads the file of the connection again
             context.sources().disconnect(name);

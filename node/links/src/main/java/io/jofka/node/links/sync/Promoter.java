@@ -181,14 +181,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
     }
 
     private void addSchemas(SourceAdmin source, boolean dryRun, List<String> obstacles, List<String> notes) {
-        SchemaSync.Result schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
-        schemas.conflicts().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
-        if (!schemas.conflicts().isEmpty()) {
-            obstacles.add(
-                    "A version that only this cluster has can be removed with 'jofka schema delete SUBJECT --version N',"
-                            + " and then the same with --permanent. Records with its id then cannot be decoded, so first import it under another subject with that id.");
-        }
-        notes.addAll(schemas.unsupported());
+        var schemas = new SchemaSync(context).run(link, source.registry(), dryRun);
+        schemas.errors().stream().limit(Sentences.MAX_ITEMS).forEach(obstacles::add);
+        notes.addAll(schemas.notes());
     }
 
     private PromotionCheck check(SourceAdmin source) {

@@ -1,22 +1,29 @@
 package io.jofka.node.links.sync;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jofka.api.RegistryReader;
+import io.jofka.api.model.Finding;
+import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourceRegistry;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
-import io.jofka.node.links.state.Sentences;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.registry.machine.RegistryError;
-import java.util.ArrayList;
+import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.machine.SchemaCopy;
+import io.jofka.node.registry.machine.SchemaCopy.Policy;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.stream.Stream;
 
-/** Copies the schemas of a link's source with their ids, and the compatibility levels. Not thread-safe. */
+/** Reads the schemas and compatibility levels of a link's source, and has them copied. Not thread-safe. */
 final class SchemaSync {
     /** Schemas that are registered here get ids so far above the source's that no later or lost one of the source has the same. */
     static final int RESERVED_IDS = 1_000_000;
@@ -24,176 +31,176 @@ final class SchemaSync {
     /** A new id shows at once that something has changed. Other changes are found only by reading all subjects. */
     private static final long SCAN_PERIOD_MS = 60_000;
 
-    /** An invalid schema, an invalid subject, and a schema over a limit. */
-    private static final Set<Integer> UNSUPPORTED = Set.of(42201, 42208, 42209);
-
-    /**
-     * @param conflicts what means something else here, or could not be stored
-     * @param unsupported what this cluster cannot have
-     */
-    record Result(List<String> conflicts, List<String> unsupported) {
-        List<String> all() {
-            return Stream.concat(conflicts.stream(), unsupported.stream()).toList();
-        }
-    }
-
-    private record Version(String subject, int number, boolean isDeleted) {
-        String path() {
-            return SourceRegistry.path("/subjects", subject) + "/versions/" + number + "?deleted=true";
-        }
-    }
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final LinkContext context;
+    /** The subjects whose versions were all read and found equal. */
+    private final Set<String> compared = new HashSet<>();
 
-    /** The ids of the versions that are known to be equal in both registries. */
-    private final Map<Version, Integer> equal = new HashMap<>();
-
-    private Result last = new Result(List.of(), List.of());
+    private List<Finding> last = List.of();
     private int highestId;
     private int scannedMaxId = -1;
     private long scannedMs;
+    private long readBytes;
 
     SchemaSync(LinkContext context) {
         this.context = context;
     }
 
-    Result runIfDue(LinkRow link, SourceRegistry source) {
-        boolean isDue = maxId(source) != scannedMaxId || Math.abs(context.wallMs() - scannedMs) >= SCAN_PERIOD_MS;
-        return isDue ? run(link, source, false) : last;
+    Report runIfDue(LinkRow link, SourceRegistry source) {
+        boolean isDue = new RegistryReader(source::find, Set.of()).maxId(highestId) != scannedMaxId
+                || Math.abs(context.wallMs() - scannedMs) >= SCAN_PERIOD_MS;
+        return isDue ? run(link, source, false) : new Report().add(new Report(List.of(), last));
     }
 
-    /** After a promotion it only adds versions, so that clearing out the source changes nothing here. */
-    Result run(LinkRow link, SourceRegistry source, boolean dryRun) {
-        int maxId = maxId(source);
-        boolean onlyAdds = LinkRows.hasPromoted(context.image(), link.getName());
-        Result result = new Result(new ArrayList<>(), new ArrayList<>());
-        SortedSet<String> subjects = source.subjects();
-        List<Version> waiting = new ArrayList<>();
-        for (String subject : subjects) {
-            List<Version> versions = versions(source, subject);
-            // the newest of those that were compared
-            if (versions.reversed().stream()
-                    .filter(equal::containsKey)
-                    .limit(1)
-                    .anyMatch(version -> hasOtherId(source, version))) {
-                equal.keySet().removeIf(version -> version.subject().equals(subject));
-            }
-            waiting.addAll(versions);
-        }
-        waiting.removeIf(version -> equal.containsKey(version) && (onlyAdds || hasSameState(version)));
-        // a version that references others succeeds in a later pass
-        for (int before = Integer.MAX_VALUE; waiting.size() < before && !waiting.isEmpty(); ) {
-            before = waiting.size();
-            result.conflicts().clear();
-            result.unsupported().clear();
-            waiting.removeIf(version -> copy(source, version, dryRun, link.getAdopt(), onlyAdds, result));
-        }
-        if (!dryRun && !link.getHasReservedIds()) {
-            attempt("The ids of the source", result, () -> reserveIds(link, Math.max(maxId(source), highestId)));
-        }
-        if (!dryRun && !onlyAdds) {
-            Stream.concat(Stream.of(""), subjects.stream())
-                    .forEach(subject -> copyCompatibility(source, subject, result));
-        }
-        scannedMaxId = maxId;
-        scannedMs = context.wallMs();
-        last = result;
-        return result;
-    }
-
-    /** The highest id that the source has issued, as far as it tells. */
-    private int maxId(SourceRegistry source) {
-        return source.find("/schemas/max-id")
-                .or(() -> source.find("/schemas/ids/" + Math.max(1, highestId) + "?fetchMaxId=true"))
-                .map(found -> found.path("maxId").asInt())
-                .orElse(0);
-    }
-
-    /** In this order, a version that is registered meanwhile is not taken for a deleted one. */
-    private static List<Version> versions(SourceRegistry source, String subject) {
-        String path = SourceRegistry.path("/subjects", subject) + "/versions";
-        List<Integer> all = numbers(source.find(path + "?deleted=true"));
-        Set<Integer> live = Set.copyOf(numbers(source.find(path)));
-        return all.stream()
-                .map(number -> new Version(subject, number, !live.contains(number)))
-                .toList();
-    }
-
-    private static List<Integer> numbers(Optional<JsonNode> list) {
-        return list.stream().flatMap(JsonNode::valueStream).map(JsonNode::asInt).toList();
-    }
-
-    /** After a permanent deletion, the source uses the numbers of the versions again. */
-    private boolean hasOtherId(SourceRegistry source, Version version) {
-        return !source.find(version.path())
-                .map(found -> found.path("id").asInt())
-                .equals(Optional.ofNullable(equal.get(version)));
-    }
-
-    private boolean hasSameState(Version version) {
-        return context.schemas()
-                .isDeleted(version.subject(), version.number())
-                .equals(Optional.of(version.isDeleted()));
-    }
-
-    private boolean copy(
-            SourceRegistry source, Version version, boolean dryRun, boolean adopts, boolean onlyAdds, Result result) {
-        String what = "Version " + version.number() + " of subject " + version.subject();
-        if (!(source.find(version.path()).orElse(null) instanceof ObjectNode found)) {
-            result.unsupported().add(what + " cannot be copied: the registry lists it, but does not return it.");
-            return false;
-        }
-        highestId = Math.max(highestId, found.path("id").asInt());
-        Optional<Integer> replacedId = context.schemas()
-                .id(version.subject(), version.number())
-                .filter(id -> adopts && !onlyAdds && id != found.path("id").asInt());
-        if (replacedId.isPresent()) {
-            String aside = version.subject() + ".lost-" + replacedId.get();
-            boolean isFree = attempt(what, result, () -> {
-                // the version here stays unless that of the source can be stored
-                context.schemas().add(aside + "-successor", found, true);
-                if (!dryRun) {
-                    context.schemas().move(version.subject(), version.number(), aside);
-                }
-            });
-            if (!isFree || dryRun) {
-                return isFree;
-            }
-        }
-        boolean exists =
-                context.schemas().isDeleted(version.subject(), version.number()).isPresent();
-        boolean onlyCompares = dryRun || hasSameState(version) || (exists && onlyAdds);
-        return attempt(what, result, () -> {
-            context.schemas().add(version.subject(), found.put("deleted", version.isDeleted()), onlyCompares);
-            equal.put(version, found.path("id").asInt());
-        });
-    }
-
-    private void reserveIds(LinkRow link, int maxId) {
-        context.schemas()
-                .reserveIds(Math.clamp((long) maxId + RESERVED_IDS, 0, Math.max(maxId, Integer.MAX_VALUE / 2)));
-        context.table().changeLink(link.getName(), row -> row.setHasReservedIds(true));
-    }
-
-    private void copyCompatibility(SourceRegistry source, String subject, Result result) {
-        source.find(SourceRegistry.path("/config", subject))
-                .map(config -> config.path("compatibilityLevel")
-                        .asText(config.path("compatibility").asText()))
-                .filter(level -> !level.isEmpty() && !subject.startsWith(":."))
-                .ifPresent(level -> attempt(
-                        "The compatibility level of " + (subject.isEmpty() ? "the registry" : subject),
-                        result,
-                        () -> context.schemas().setCompatibility(subject, level)));
-    }
-
-    private static boolean attempt(String what, Result result, Runnable change) {
+    Report run(LinkRow link, SourceRegistry source, boolean dryRun) {
+        RegistryReader reader = new RegistryReader(source::find, new LinkedHashSet<>());
+        Report report = new Report();
         try {
-            change.run();
-            return true;
+            // first, so that what is copied meanwhile is not taken for deleted
+            RegistryState here = context.schemas().reads().awaitLatestState();
+            int maxId = reader.maxId(highestId);
+            readBytes = 0;
+            ObjectNode content = JSON.createObjectNode();
+            Set<String> subjects = reader.subjects();
+            subjects.add(RegistryState.GLOBAL);
+            subjects.forEach(subject -> read(reader, here, subject, content));
+            // a subject may also be missing from the list for lack of rights
+            for (String subject : here.copiedFrom(link.getSourceClusterId())
+                    .filter(name -> !subjects.contains(name))
+                    .toList()) {
+                try {
+                    read(reader, here, subject, content);
+                    subjects.add(subject);
+                } catch (SourceException e) {
+                    reader.unsupported().add("the subject " + subject + ": " + e.getMessage());
+                }
+            }
+            highestId = content.path("versions")
+                    .valueStream()
+                    .mapToInt(one -> one.path("id").asInt())
+                    .max()
+                    .orElse(0);
+            int issued = Math.max(highestId, reader.maxId(highestId));
+            int reserved = link.getHasReservedIds()
+                    ? 0
+                    : Math.clamp((long) issued + RESERVED_IDS, 0, Math.max(issued, Integer.MAX_VALUE / 2));
+            Policy mirroring = link.getAdopt() ? Policy.LINK_ADOPTS : Policy.LINK_MIRRORS;
+            Policy policy = LinkRows.mirrors(context.image(), link) ? mirroring : Policy.LINK_ADDS;
+            SchemaCopy.Plan plan = plan(link, here, content.put("maxId", issued), policy, subjects, reserved);
+            plan.changes().forEach(change -> report.changes().add(change.text()));
+            report.findings().addAll(plan.findings());
+            reader.unsupported()
+                    .forEach(what ->
+                            report.findings().add(Finding.note(SchemaCopy.UNSUPPORTED, "", "Cannot copy " + what, "")));
+            if (!dryRun) {
+                context.schemas().apply(plan);
+                if (reserved > 0 && plan.result().maxId() >= reserved) {
+                    context.table().changeLink(link.getName(), row -> row.setHasReservedIds(true));
+                }
+                compared.addAll(subjects);
+                plan.findings().stream()
+                        .filter(Finding::blocks)
+                        .map(Finding::subject)
+                        .forEach(compared::remove);
+                scannedMaxId = maxId;
+                scannedMs = context.wallMs();
+            }
         } catch (RegistryError e) {
-            (UNSUPPORTED.contains(e.code()) ? result.unsupported() : result.conflicts())
-                    .add(Sentences.withFullStop(what + " cannot be copied: " + e.getMessage()));
-            return false;
+            report.findings()
+                    .add(Finding.error(
+                            "schemas-not-stored", "", "The schemas cannot be copied: " + e.getMessage(), ""));
         }
+        last = List.copyOf(report.findings());
+        return report;
+    }
+
+    /** After a permanent deletion, the source uses the numbers again. So the newest version that both sides have is always read. */
+    private void read(RegistryReader reader, RegistryState here, String subject, ObjectNode content) {
+        boolean isEqual = false;
+        boolean hasProbed = !compared.contains(subject);
+        for (var one : (subject.isEmpty()
+                        ? Map.<Integer, Boolean>of()
+                        : reader.versions(subject).descendingMap())
+                .entrySet()) {
+            var own = here.version(subject, one.getKey(), true);
+            ArrayNode versions = content.withArray("versions");
+            if (isEqual
+                    && own.isPresent()
+                    && own.get().getDeleted() == one.getValue()
+                    && !own.get().getOrigin().isEmpty()) {
+                ObjectNode known = versions.addObject()
+                        .put("subject", subject)
+                        .put("version", one.getKey())
+                        .put("id", own.get().getId())
+                        .put("deleted", one.getValue());
+                here.requireSchema(own.get().getId())
+                        .getReferencesList()
+                        .forEach(to -> known.withArray("references")
+                                .addObject()
+                                .put("name", to.getName())
+                                .put("subject", to.getSubject())
+                                .put("version", to.getVersion()));
+            } else {
+                int id = add(reader.version(subject, one.getKey(), one.getValue()), content)
+                        .path("id")
+                        .asInt();
+                isEqual |= !hasProbed && own.isPresent() && own.get().getId() == id;
+                hasProbed |= own.isPresent();
+            }
+        }
+        Map<String, Object> level = new HashMap<>(reader.config(subject));
+        level.keySet().retainAll(Set.of(RegistryState.LEVEL));
+        content.withArray("settings").addObject().put("subject", subject).set("values", JSON.valueToTree(level));
+    }
+
+    private ObjectNode add(Map<String, Object> version, ObjectNode content) {
+        ObjectNode json = JSON.valueToTree(version);
+        readBytes += json.toString().length();
+        if (readBytes > 2 * context.schemas().maxBytes()) {
+            throw new SourceException("The schemas of the source are far larger than jofka.registry.max-bytes.");
+        } else if (!json.isEmpty()) {
+            content.withArray("versions").add(json);
+        }
+        return json;
+    }
+
+    /** Copies one schema with all that it references. A wrong id costs the source one request. */
+    void copyOne(LinkRow link, SourceRegistry source, int id) {
+        RegistryReader reader = new RegistryReader(source::find, new HashSet<>());
+        RegistryState here = context.schemas().reads().state();
+        ObjectNode content = JSON.createObjectNode();
+        Deque<Object> open = new ArrayDeque<>(RegistryReader.items(
+                source.find("/schemas/ids/" + id + "/versions?deleted=true").orElse(List.of())));
+        Set<String> subjects = new LinkedHashSet<>();
+        for (Set<String> seen = new HashSet<>(); !open.isEmpty(); ) {
+            Map<String, Object> name = RegistryReader.members(open.remove());
+            if (name.get("subject") instanceof String subject
+                    && name.get("version") instanceof Integer number
+                    && seen.add(number + subject)) {
+                Map<String, Object> version =
+                        reader.version(subject, number, reader.versions(subject).getOrDefault(number, false));
+                subjects.add(add(version, content).path("subject").asText());
+                open.addAll(RegistryReader.items(version.getOrDefault("references", List.of())));
+            }
+        }
+        if (!subjects.isEmpty()) {
+            context.schemas()
+                    .apply(plan(link, here, content.put("maxId", reader.maxId(id)), Policy.LINK_ADDS, subjects, 0));
+        }
+    }
+
+    private SchemaCopy.Plan plan(
+            LinkRow link, RegistryState here, ObjectNode content, Policy policy, Set<String> subjects, int reserved) {
+        SchemaCopy.Source source = context.schemas().read(content, policy, link.getSourceClusterId(), here);
+        var selected = subjects.stream()
+                .map(name -> new SchemaCopy.Subject(name, name, false))
+                .toList();
+        return SchemaCopy.plan(
+                here,
+                source,
+                policy,
+                new SchemaCopy.Scope(selected, reserved, Map.of()),
+                context.schemas().maxBytes());
     }
 }

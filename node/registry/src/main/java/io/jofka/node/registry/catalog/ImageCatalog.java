@@ -14,6 +14,11 @@ import java.util.function.Supplier;
 /** The catalog in this node's metadata image. */
 public record ImageCatalog(RegistryReads reads, Supplier<SchemaParsing> parsing) implements SchemaCatalog {
     @Override
+    public void askSources(String name) {
+        reads.askSources(name);
+    }
+
+    @Override
     public long revision() {
         return reads.state().table().revision();
     }

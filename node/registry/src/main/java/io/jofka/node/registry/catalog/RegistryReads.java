@@ -5,15 +5,33 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads the registry from this node's metadata, and never reports as missing what the node may not know yet. Thread-safe. */
-public record RegistryReads(MetadataImages images, Clock clock) {
+/**
+ * Reads the registry from this node's metadata, and never reports as missing what the node may not know yet. Thread-safe.
+ *
+ * @param sources each may copy the schema with an id or GUID from another cluster, and blocks meanwhile
+ */
+public record RegistryReads(MetadataImages images, Clock clock, List<Consumer<String>> sources) {
     private static final int CATCH_UP_TIMEOUT_MS = 1_000;
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    public RegistryReads(MetadataImages images, Clock clock) {
+        this(images, clock, new CopyOnWriteArrayList<>());
+    }
+
+    /** Has the schema with this id or GUID copied, if it is unknown and the source of a link has it. */
+    public void askSources(String name) {
+        if (!state().knows(name)) {
+            sources.forEach(source -> source.accept(name));
+        }
+    }
 
     public RegistryState state() {
         return new RegistryState(images.current().table(FeatureTable.SCHEMAS));

@@ -25,6 +25,9 @@ public interface SchemaCatalog extends SchemasById {
     /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
     long revision();
 
+    /** Has the schema with this id or GUID copied, if it is unknown and the source of a link has it. Only this method blocks. */
+    default void askSources(String name) {}
+
     Optional<UUID> guid(int id);
 
     /** Several only after an import of equal schemas. */

@@ -34,6 +34,21 @@ public final class RegistryMachine {
         return rows;
     }
 
+    /** After the commands so far. */
+    public RegistryState state() {
+        return state;
+    }
+
+    /** Throws unless the command is carried out. */
+    public void require(RegistryCommand command) {
+        RegistryReply reply = decide(command);
+        if (reply.getStatus() != RegistryReply.Status.DONE) {
+            throw reply.getErrorCode() == 0
+                    ? RegistryError.invalidSchema("a reference is missing.")
+                    : new RegistryError(reply.getErrorCode(), reply.getMessage());
+        }
+    }
+
     public boolean isFull() {
         return bytes >= BATCH_BYTES;
     }
@@ -72,6 +87,7 @@ public final class RegistryMachine {
                                 command.getDelete().getPermanent(),
                                 command.getDelete().getWithdraws())
                         .decide(command.getDelete().getVersion());
+            case MOVE -> new VersionDeletion(draft, subject, true, false).move(command.getMove());
             case CONFIG -> configure(draft, subject, command.getConfig());
             case MODE -> setMode(draft, subject, command.getMode());
             case MAX_ID -> new IdReservation(draft, command.getMaxId(), command.getRetiredMap()).decide(mode);
@@ -92,6 +108,9 @@ public final class RegistryMachine {
         if (change.getReset()) {
             requireOwnSetting(subject, before.getConfigCount() > 0);
             after.clearConfig();
+        }
+        if (change.containsValues(RegistryState.LEVEL) || !after.containsConfig(RegistryState.LEVEL)) {
+            after.setOrigin(change.getOrigin());
         }
         draft.putSettings(subject, after.build());
         return RegistryReply.newBuilder().setPrevious(before).build();

@@ -43,6 +43,26 @@ public record RegistryState(FeatureTable table) {
     /** A version with its subject. */
     public record Usage(String subject, StoredVersion version) {}
 
+    /** The subject that keeps a schema whose version the source of a link has deleted or replaced. */
+    public static String lost(String subject, int id) {
+        return subject.endsWith(".lost-" + id) ? subject : subject + ".lost-" + id;
+    }
+
+    /** The subjects with a version or a compatibility level that a link has copied from this cluster. */
+    public Stream<String> copiedFrom(String origin) {
+        return subjects("")
+                .filter(subject -> settings(subject).getOrigin().equals(origin)
+                        || versions(subject, true)
+                                .anyMatch(version -> version.getOrigin().equals(origin)));
+    }
+
+    /** Whether a schema has this id or GUID. */
+    public boolean knows(String name) {
+        return name.matches("-?\\d+")
+                ? hasSchema(Integer.parseInt(name))
+                : idsOfGuid(name).findAny().isPresent();
+    }
+
     public int maxId() {
         return row(RowKeys.TOTALS, StoredTotals.parser())
                 .map(StoredTotals::getMaxId)

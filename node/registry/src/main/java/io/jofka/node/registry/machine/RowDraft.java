@@ -48,6 +48,11 @@ final class RowDraft {
         raiseMaxId(id);
     }
 
+    void replaceSchema(int id, StoredSchema schema) {
+        index(id, state.requireSchema(id), Optional.empty());
+        addSchema(id, schema);
+    }
+
     void putVersion(String subject, StoredVersion version) {
         put(RowKeys.key(RowKeys.versions(subject), version.getNumber()), version);
         set(

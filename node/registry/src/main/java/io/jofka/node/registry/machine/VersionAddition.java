@@ -107,12 +107,14 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
     }
 
     private RegistryReply store(StoredVersion given) {
-        StoredVersion version = given.toBuilder()
-                .setKeepsProducers(draft.state()
-                        .version(subject, given.getNumber(), true)
-                        .map(StoredVersion::getKeepsProducers)
-                        .orElse(true))
-                .build();
+        StoredVersion version = command.getAsSaved()
+                ? given
+                : given.toBuilder()
+                        .setKeepsProducers(draft.state()
+                                .version(subject, given.getNumber(), true)
+                                .map(StoredVersion::getKeepsProducers)
+                                .orElse(true))
+                        .build();
         if (!draft.state().hasSchema(version.getId())) {
             String guid = command.getSchema().getGuid();
             draft.addSchema(

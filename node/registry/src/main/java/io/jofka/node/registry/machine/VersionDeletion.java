@@ -1,7 +1,9 @@
 package io.jofka.node.registry.machine;
 
 import io.jofka.node.common.Invariant;
+import io.jofka.node.registry.proto.MoveVersion;
 import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredVersion;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,40 @@ record VersionDeletion(RowDraft draft, String subject, boolean permanent, boolea
                         .setWithdrawn(isRollback || withdraws)
                         .build()));
         return RegistryReply.newBuilder().addAllVersions(versions).build();
+    }
+
+    /** Frees the number of a version. Its id stays valid, and the schemas that reference it follow it. Can be repeated. */
+    RegistryReply move(MoveVersion move) {
+        RegistryState state = draft.state();
+        String lost = RegistryState.lost(subject, move.getId());
+        state.version(subject, move.getNumber(), true)
+                .filter(one -> one.getId() == move.getId())
+                .ifPresent(version -> {
+                    StoredVersion first = StoredVersion.newBuilder()
+                            .setNumber(1)
+                            .setId(move.getId())
+                            .setDeleted(move.getDeleted())
+                            .setKeepsProducers(true)
+                            .build();
+                    if (lost.equals(subject)
+                            || state.version(lost, 1, true).orElse(first).getId() != move.getId()) {
+                        throw RegistryError.notPermitted("Version 1 of subject '" + lost + "' is taken.");
+                    }
+                    draft.putVersion(lost, state.version(lost, 1, false).orElse(first));
+                    state.referrers(subject, move.getNumber()).forEach(id -> {
+                        StoredSchema.Builder schema = state.requireSchema(id).toBuilder();
+                        schema.getReferencesBuilderList().stream()
+                                .filter(to -> to.getSubject().equals(subject) && to.getVersion() == move.getNumber())
+                                .forEach(to -> to.setSubject(lost).setVersion(1));
+                        draft.replaceSchema(id, schema.build());
+                    });
+                    draft.removeVersion(subject, version);
+                });
+        if (draft.bytes() > 2 * RegistryMachine.BATCH_BYTES) {
+            throw RegistryError.overLimit("Too many schemas reference version " + move.getNumber() + " of subject '"
+                    + subject + "' to move it.");
+        }
+        return RegistryMachine.reply(RegistryReply.Status.DONE);
     }
 
     private List<StoredVersion> all() {

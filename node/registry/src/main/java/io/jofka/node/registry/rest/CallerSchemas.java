@@ -18,6 +18,7 @@ import io.jofka.node.registry.typed.WireFormat;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.OperationRight;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -59,8 +60,9 @@ public record CallerSchemas(
     public SubjectSchema withId(String subject, int id) {
         requireSubject(subject);
         return reads.readLocalFirst(state -> state.usages(id)
-                .filter(usage ->
-                        usage.subject().equals(subject) && !usage.version().getDeleted())
+                .filter(usage -> !usage.version().getDeleted()
+                        && (usage.subject().equals(subject) || usage.subject().equals(RegistryState.lost(subject, id))))
+                .sorted(Comparator.comparing(RegistryState.Usage::subject))
                 .findFirst()
                 .map(usage -> of(state, subject, usage.version()))
                 .orElseThrow(() ->
@@ -109,7 +111,7 @@ public record CallerSchemas(
                         .getId());
     }
 
-    private static void requireSubject(String subject) {
+    static void requireSubject(String subject) {
         CallerAccess.current()
                 .require(
                         AclOperation.DESCRIBE,

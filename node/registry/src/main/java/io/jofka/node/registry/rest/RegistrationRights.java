@@ -3,6 +3,7 @@ package io.jofka.node.registry.rest;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.registry.catalog.RegistryChanges;
+import io.jofka.node.registry.proto.RegistryCommand;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.OperationRight;
 import java.util.function.Predicate;
@@ -16,6 +17,19 @@ public record RegistrationRights(Predicate<String> isProtected) implements Regis
     @Override
     public void requireImport() {
         SchemaRights.requireImport();
+    }
+
+    /** What a change of an import needs besides the right to import. */
+    void require(RegistryCommand change) {
+        if (change.hasAdd()) {
+            requireNewVersion(change.getSubject());
+        } else if (!change.getSubject().isEmpty()) {
+            CallerAccess.current()
+                    .require(
+                            AclOperation.ALTER_CONFIGS,
+                            ResourceType.TOPIC,
+                            OperationRight.topicOf(change.getSubject()));
+        }
     }
 
     @Override

@@ -47,14 +47,12 @@ public final class RegistryService {
     private static final List<String> TEXT_TYPES = Stream.concat(
                     CompatibleApi.REGISTRY.mediaTypes().stream(), Stream.of("text/plain"))
             .toList();
-    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(ParsedSchema.MAX_DEPTH)
-                            .maxTokenCount(MAX_TOKENS)
-                            .build())
-                    .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    private static final ObjectMapper JSON = mapper(MAX_TOKENS);
+    /** Its body has several schemas with all that they reference, and so the limits times {@link #IMPORT_FACTOR}. */
+    private static final String IMPORT = "importSchemas";
+
+    private static final int IMPORT_FACTOR = 4;
+    private static final ObjectMapper IMPORT_JSON = mapper(IMPORT_FACTOR * MAX_TOKENS);
 
     private final DataContext data;
     private final Map<String, Route> routes = new HashMap<>();
@@ -67,11 +65,24 @@ public final class RegistryService {
             RegistryReads reads,
             SchemaParsing parsing,
             RegistryChanges changes,
-            RegistrationRights rights) {
+            RegistrationRights rights,
+            SchemaImports imports) {
         this.data = data;
+        add(IMPORT, call -> imports.serve(call, rights));
         new SchemaRoutes(reads, parsing, changes).addTo(this);
         new SubjectRoutes(reads, parsing, changes, rights).addTo(this);
         new SettingRoutes(reads, changes).addTo(this);
+    }
+
+    private static ObjectMapper mapper(int maxTokens) {
+        return JsonMapper.builder(JsonFactory.builder()
+                        .streamReadConstraints(StreamReadConstraints.builder()
+                                .maxNestingDepth(ParsedSchema.MAX_DEPTH)
+                                .maxTokenCount(maxTokens)
+                                .build())
+                        .build())
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
     }
 
     void add(String operationId, Function<RegistryCall, Object> handler) {
@@ -105,7 +116,7 @@ public final class RegistryService {
         Function<JsonNode, Object> handler =
                 body -> route.handler().apply(new RegistryCall(request, match.pathParameters(), body));
         Object answer = operation.method().equals("POST") || operation.method().equals("PUT")
-                ? withBody(request, handler)
+                ? withBody(request, operation.id().equals(IMPORT) ? IMPORT_FACTOR : 1, handler)
                 : handler.apply(JSON.missingNode());
         response.header(HeaderNames.CONTENT_TYPE, type.equals("text/plain") ? "text/plain; charset=utf-8" : type);
         response.header(HeaderNames.CACHE_CONTROL, "no-store");
@@ -134,7 +145,7 @@ public final class RegistryService {
         }
     }
 
-    private Object withBody(ServerRequest request, Function<JsonNode, Object> handler) {
+    private Object withBody(ServerRequest request, int factor, Function<JsonNode, Object> handler) {
         String type = MediaTypes.withoutParameters(request.headers());
         if (!type.isEmpty()
                 && !type.equals("application/octet-stream")
@@ -144,25 +155,26 @@ public final class RegistryService {
                     "The Content-Type must be one of " + String.join(", ", CompatibleApi.REGISTRY.mediaTypes()) + ".");
         }
         AdmissionLimit memory = data.admission().bodies();
-        try (RequestBody body = RequestBody.read(request, MAX_BODY_BYTES, memory)) {
+        try (RequestBody body = RequestBody.read(request, factor * MAX_BODY_BYTES, memory)) {
             long copies = Math.min((long) COPIES * body.length(), memory.limit() / 2);
             memory.acquire(copies);
             try {
-                return handler.apply(object(body));
+                return handler.apply(object(body, factor));
             } finally {
                 memory.release(copies);
             }
         }
     }
 
-    private static JsonNode object(RequestBody body) {
+    private static JsonNode object(RequestBody body, int factor) {
         try {
-            if (JSON.readTree(body.array(), 0, body.length()) instanceof ObjectNode object) {
+            if ((factor == 1 ? JSON : IMPORT_JSON).readTree(body.array(), 0, body.length())
+                    instanceof ObjectNode object) {
                 return object;
             }
             throw new RegistryError(422, "The body must be a JSON object.");
         } catch (StreamConstraintsException e) {
-            throw RegistryError.overLimit("Outside the schema text, a body may have at most " + MAX_TOKENS
+            throw RegistryError.overLimit("Outside the schema text, a body may have at most " + factor * MAX_TOKENS
                     + " JSON tokens of ordinary length, nested at most " + ParsedSchema.MAX_DEPTH + " deep.");
         } catch (IOException e) {
             String place = e instanceof JsonProcessingException json && json.getLocation() != null

@@ -2,179 +2,189 @@ package io.jofka.node.registry.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jofka.api.model.Finding;
 import io.jofka.node.metadata.FeatureTable;
-import io.jofka.node.registry.catalog.Attachments;
 import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaRequest;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
-import io.jofka.node.registry.proto.DeleteVersions;
+import io.jofka.node.registry.machine.SchemaCopy;
+import io.jofka.node.registry.proto.AddVersion;
 import io.jofka.node.registry.proto.RegistryCommand;
-import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.SetConfig;
 import io.jofka.node.registry.proto.SetMode;
-import io.jofka.node.registry.proto.StoredSchema;
-import io.jofka.node.registry.proto.StoredVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Takes over what another registry has, on behalf of the node itself. Thread-safe; blocks, and throws a {@link RegistryError}. */
-public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> changes) {
-    private static final RegistryChanges.Rights ALL_RIGHTS = new RegistryChanges.Rights() {
-        @Override
-        public void requireImport() {}
+/** Turns what another registry has into a value, and carries out plans. Thread-safe; blocks, and throws a {@link RegistryError}. */
+public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> changes, long maxBytes) {
+    private static final RegistryState EMPTY = new RegistryState(FeatureTable.EMPTY);
 
-        @Override
-        public void requireNewVersion(String subject) {}
-    };
-
-    /** Whether a version is soft-deleted; empty if it does not exist. */
-    public Optional<Boolean> isDeleted(String subject, int version) {
-        return reads.state().version(subject, version, true).map(StoredVersion::getDeleted);
+    /** The registry in the {@code schemas.json} of an earlier version's backup. */
+    public FeatureTable tableOf(JsonNode saved) {
+        SchemaCopy.Source source = read(saved, SchemaCopy.Policy.RESTORE, "", EMPTY);
+        if (!source.unread().isEmpty()) {
+            throw RegistryError.notPermitted(source.unread().getFirst().message());
+        }
+        return source.state().table();
     }
 
-    /** @param version as a registry returns it, with its id and its number */
-    public void add(String subject, JsonNode version, boolean dryRun) {
-        SchemaRequest request =
-                RegistryBodies.schema(() -> RegistryCall.validSubject(subject), version, (_, _, _) -> {});
+    /** Parses a {@code SchemaImport} of the REST API. A version without a text has the schema with its id in {@code known}. */
+    public SchemaCopy.Source read(JsonNode saved, SchemaCopy.Policy policy, String origin, RegistryState known) {
+        RegistryMachine machine = new RegistryMachine(EMPTY, Long.MAX_VALUE);
+        List<Finding> unread = new ArrayList<>();
+        HashSet<Integer> withoutGuid = new HashSet<>();
+        Map<String, JsonNode> waiting = new LinkedHashMap<>();
+        saved.path("versions").forEach(version -> waiting.put(name(version), version));
+        while (!waiting.isEmpty()) {
+            List<JsonNode> ready = waiting.values().stream()
+                    .filter(one -> one.path("references").valueStream().noneMatch(to -> waiting.containsKey(name(to))))
+                    .toList();
+            // versions that reference each other are rejected
+            for (JsonNode one : ready.isEmpty() ? List.copyOf(waiting.values()) : ready) {
+                waiting.remove(name(one));
+                int id = one.path("id").asInt();
+                try {
+                    machine.require(addition(machine.state(), one, known));
+                    if (one.path("guid").asText("").isEmpty()) {
+                        withoutGuid.add(id);
+                    }
+                } catch (RegistryError e) {
+                    unread.add(policy.rejection(
+                            one.path("subject").asText(), one.path("version").asInt(), id, e));
+                }
+            }
+        }
+        saved.path("settings").forEach(settings -> addSettings(machine, settings, unread));
+        machine.require(in(RegistryState.GLOBAL)
+                .setMaxId(saved.path("maxId").asInt())
+                .putAllRetired(DeletedIds.parse(saved.path("deletedIds").valueStream()))
+                .build());
+        return new SchemaCopy.Source(machine.state(), origin, withoutGuid, unread);
+    }
+
+    private static String name(JsonNode version) {
+        return "version " + version.path("version").asText() + " of "
+                + version.path("subject").asText();
+    }
+
+    private RegistryCommand addition(RegistryState state, JsonNode version, RegistryState known) {
+        SchemaRequest request = RegistryBodies.schema(
+                () -> RegistryCall.validSubject(version.path("subject").asText()), version, (_, _, _) -> {});
         if (request.version().getId() == 0 || request.version().getNumber() == 0) {
             throw RegistryError.invalidSchema("the version has no id or no number.");
         }
-        var _ = dryRun
-                ? changes.get().dryRun(request, true, ALL_RIGHTS)
-                : changes.get().register(request, true, ALL_RIGHTS);
-    }
-
-    /** Builds the table of a registry from the {@code schemas.json} of an earlier version's backup. Changes nothing. */
-    public FeatureTable tableOf(JsonNode saved) {
-        RegistryState state = new RegistryState(FeatureTable.EMPTY);
-        List<SchemaRequest> waiting = saved.path("versions")
-                .valueStream()
-                .map(version -> RegistryBodies.schema(
-                        () -> RegistryCall.validSubject(version.path("subject").asText()), version, (_, _, _) -> {}))
-                .collect(Collectors.toCollection(ArrayList::new));
-        while (!waiting.isEmpty()) {
-            RegistryState before = state;
-            List<SchemaRequest> ready = waiting.stream()
-                    .filter(one -> one.schema().getReferencesList().stream()
-                            .allMatch(to -> before.version(to.getSubject(), to.getVersion(), true)
-                                    .isPresent()))
-                    .toList();
-            // without any, the first one names what it lacks
-            for (SchemaRequest request : ready.isEmpty() ? List.of(waiting.getFirst()) : ready) {
-                state = after(state, changes.get().importCommand(state, request));
-            }
-            waiting.removeAll(Set.copyOf(ready));
-        }
-        for (JsonNode settings : saved.path("settings")) {
-            String subject = settings.path("subject").asText();
-            SetConfig.Builder config = SetConfig.newBuilder();
-            settings.path("values")
-                    .forEachEntry((name, value) -> config.putValues(
-                            name,
-                            value instanceof ObjectNode attachment ? Attachments.text(attachment) : value.asText()));
-            String mode = config.getValuesOrDefault("mode", "");
-            state = after(
-                    state,
-                    command(subject).setConfig(config.removeValues("mode")).build());
-            if (!mode.isEmpty()) {
-                state = after(
-                        state,
-                        command(subject)
-                                .setMode(SetMode.newBuilder().setMode(mode).setForce(true))
-                                .build());
+        for (JsonNode to : version.path("references")) {
+            if (state.version(to.path("subject").asText(), to.path("version").asInt(), true)
+                    .isEmpty()) {
+                throw new RegistryError(42201, "It references " + name(to) + ", which is missing.");
             }
         }
-        RegistryCommand.Builder ids =
-                command(RegistryState.GLOBAL).setMaxId(saved.path("maxId").asInt());
-        saved.path("deletedIds")
-                .forEach(one -> ids.putAllRetired(DeletedIds.parse(JsonNodeFactory.instance
-                        .objectNode()
-                        .set("deleted", JsonNodeFactory.instance.arrayNode().add(one)))));
-        return after(state, ids.build()).table();
+        return known.schema(request.version().getId())
+                .filter(_ -> !version.has("schema"))
+                .map(schema -> in(request.subject())
+                        .setAdd(AddVersion.newBuilder().setSchema(schema).setVersion(request.version()))
+                        .build())
+                .orElseGet(() -> changes.get().importCommand(state, request));
     }
 
-    private static RegistryState after(RegistryState state, RegistryCommand command) {
-        RegistryMachine machine = new RegistryMachine(state, Long.MAX_VALUE);
-        RegistryReply reply = machine.decide(command);
-        if (reply.getStatus() != RegistryReply.Status.DONE) {
-            throw new RegistryError(reply.getErrorCode(), reply.getMessage());
-        }
-        return new RegistryState(state.table().with(1, machine.rows()));
+    private static void addSettings(RegistryMachine machine, JsonNode settings, List<Finding> unread) {
+        String subject = settings.path("subject").asText();
+        String scope = subject.isEmpty() ? "the global setting %s" : "the setting %s of %s";
+        settings.path("values").forEachEntry((key, value) -> {
+            try {
+                RegistryCommand.Builder command = in(subject.isEmpty() ? subject : RegistryCall.validSubject(subject));
+                if (key.equals("mode")) {
+                    command.setMode(SetMode.newBuilder()
+                            .setMode(SettingRoutes.validMode(value.asText()))
+                            .setForce(true));
+                } else if (SettingRoutes.NAMES.contains(key)) {
+                    command.setConfig(SetConfig.newBuilder()
+                            .putAllValues(SettingRoutes.values(
+                                    JsonNodeFactory.instance.objectNode().set(key, value))));
+                } else if (value.asText().equals("false")) {
+                    return;
+                }
+                machine.require(command.build());
+            } catch (RegistryError e) {
+                String what = scope.formatted(key + "=" + (value.isValueNode() ? value.asText() : value), subject);
+                unread.add(Finding.note(
+                        SchemaCopy.UNSUPPORTED, subject, "Cannot import " + what + ": Jofka does not have it.", ""));
+            }
+        });
     }
 
-    /** Empty if the version does not exist. */
-    public Optional<Integer> id(String subject, int version) {
-        return reads.state().version(subject, version, true).map(StoredVersion::getId);
-    }
-
-    /** Makes a version the first of another subject, so that its number is free and its id stays valid. Can be repeated after a failure. */
-    public void move(String subject, int number, String toSubject) {
-        RegistryState state = reads.state();
-        StoredVersion version = state.requireVersion(subject, number, true);
-        StoredSchema schema = state.requireSchema(version.getId());
-        var _ = changes.get()
-                .register(
-                        new SchemaRequest(
-                                RegistryCall.validSubject(toSubject),
-                                schema,
-                                StoredVersion.newBuilder()
-                                        .setId(version.getId())
-                                        .setNumber(1)
-                                        .build(),
-                                Optional.of(schema.getMetadata()).filter(text -> !text.isEmpty()),
-                                Optional.of(schema.getRuleSet()).filter(text -> !text.isEmpty()),
-                                (_, _, _) -> {}),
-                        true,
-                        ALL_RIGHTS);
-        if (!version.getDeleted()) {
-            delete(subject, number, false);
-        }
-        delete(subject, number, true);
-    }
-
-    private void delete(String subject, int number, boolean permanent) {
-        var _ = changes.get()
-                .change(
-                        "deleteSchemaVersion",
-                        "permanent=" + permanent + " version=" + number,
-                        command(subject)
-                                .setDelete(DeleteVersions.newBuilder()
-                                        .setVersion(number)
-                                        .setPermanent(permanent))
-                                .build());
-    }
-
-    /** New schemas get higher ids from now on. */
-    public void reserveIds(int maxId) {
-        var _ = changes.get()
-                .change(
-                        "raiseMaxSchemaId",
-                        "maxId=" + maxId,
-                        command(RegistryState.GLOBAL).setMaxId(maxId).build());
-    }
-
-    /** @param subject empty for the global level */
-    public void setCompatibility(String subject, String level) {
-        String valid = SettingRoutes.level(level);
-        if (!valid.equals(reads.state().config(subject).get(RegistryState.LEVEL))) {
-            SetConfig.Builder config = SetConfig.newBuilder().putValues(RegistryState.LEVEL, valid);
-            var _ = changes.get()
-                    .change(
-                            "alterSchemaConfig",
-                            RegistryState.LEVEL + "=" + valid,
-                            command(subject).setConfig(config).build());
+    /** Stops at the first change that fails. A new plan then has the rest. */
+    public void apply(SchemaCopy.Plan plan) {
+        for (SchemaCopy.Change change : plan.changes()) {
+            RegistryCommand command = change.command();
+            var _ = switch (command.getChangeCase()) {
+                case ADD ->
+                    changes.get()
+                            .change(
+                                    "importSchema",
+                                    "version=" + command.getAdd().getVersion().getNumber(),
+                                    command);
+                case MOVE ->
+                    changes.get()
+                            .change(
+                                    "deleteSchemaVersion",
+                                    "permanent=true version="
+                                            + command.getMove().getNumber(),
+                                    command);
+                case CONFIG ->
+                    changes.get().change("alterSchemaConfig", SettingRoutes.details(command.getConfig()), command);
+                case MODE ->
+                    changes.get()
+                            .change(
+                                    "alterSchemaMode",
+                                    "mode=" + command.getMode().getMode(),
+                                    command);
+                default -> changes.get().change("reserveSchemaIds", "maxId=" + command.getMaxId(), command);
+            };
         }
     }
 
-    private static RegistryCommand.Builder command(String subject) {
+    /** The operation {@code importSchemas}. */
+    Map<String, Object> serve(RegistryCall call, RegistrationRights rights) {
+        SchemaCopy.Source source = read(call.body(), SchemaCopy.Policy.IMPORT, "", EMPTY);
+        source.state().subjects("").forEach(CallerSchemas::requireSubject);
+        String subject = RegistryBodies.text(call.body(), "subject").orElse(RegistryState.GLOBAL);
+        if (!subject.isEmpty() && source.unread().isEmpty()) {
+            CallerSchemas.requireSubject(subject);
+        }
+        RegistryState here = reads.awaitLatestState();
+        boolean revives = RegistryBodies.flag(call.body(), "revive").orElse(false) || !here.hasVersions(subject, false);
+        var retired = source.state().retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        var scope = new SchemaCopy.Scope(
+                List.of(new SchemaCopy.Subject(subject, subject, revives)),
+                source.state().maxId(),
+                retired);
+        SchemaCopy.Plan plan = SchemaCopy.plan(here, source, SchemaCopy.Policy.IMPORT, scope, maxBytes);
+        plan.changes().forEach(change -> rights.require(change.command()));
+        if (!call.flag("dryRun") && plan.findings().stream().noneMatch(Finding::blocks)) {
+            apply(plan);
+        }
+        return Map.of(
+                "changes", plan.changes().stream().map(SchemaCopy.Change::text).toList(),
+                "versions",
+                        plan.added().stream()
+                                .map(one -> SchemaViews.subjectVersion(
+                                        one.getSubject(),
+                                        one.getAdd().getVersion().getNumber()))
+                                .toList(),
+                "findings", plan.findings(),
+                "revive", revives);
+    }
+
+    private static RegistryCommand.Builder in(String subject) {
         return RegistryCommand.newBuilder().setSubject(subject).setImporting(true);
     }
 }

@@ -42,11 +42,13 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
 
     private Map<String, Object> byId(RegistryCall call) {
         int id = call.id();
+        reads.askSources(Integer.toString(id));
         return reads.readLocalFirst(state -> view(state, call, List.of(id)));
     }
 
     private Map<String, Object> byGuid(RegistryCall call) {
         String guid = RegistryBodies.guid(call.pathParameter("guid")).orElseThrow(RegistryError::noSchema);
+        reads.askSources(guid);
         return reads.readLocalFirst(state -> {
             List<Integer> ids = state.idsOfGuid(guid).toList();
             if (ids.isEmpty()) {
@@ -71,6 +73,7 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
     private Stream<RegistryState.Usage> usages(RegistryCall call) {
         int id = call.id();
         boolean deleted = call.flag("deleted");
+        reads.askSources(Integer.toString(id));
         return reads.readAfterCatchUp(state -> {
             if (!state.hasSchema(id)) {
                 throw RegistryError.noSchema(id);

@@ -29,6 +29,10 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
             Map.of("alias", "", "validateFields", "false", "validateNewSchemas", "true");
 
     private static final String NORMALIZE = "normalize";
+    static final List<String> NAMES = Stream.concat(
+                    Stream.of(RegistryState.LEVEL, RegistryState.POLICY, RegistryState.GROUP, NORMALIZE),
+                    ATTACHMENTS.stream())
+            .toList();
     private static final String RESPONSE_LEVEL_KEY = "compatibilityLevel";
 
     void addTo(RegistryService service) {
@@ -67,6 +71,30 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
                 throw RegistryError.notPermitted("Changing '" + name + "' is not supported.");
             }
         });
+        Map<String, String> values = values(body);
+        List<String> removed = NAMES.stream()
+                .filter(name -> body.path(name).isNull() && !values.containsKey(name))
+                .toList();
+        if (values.isEmpty()
+                && removed.isEmpty()
+                && !body.has("validateRules")
+                && FIXED.keySet().stream().noneMatch(body::has)) {
+            throw new RegistryError(
+                    42203, "Invalid compatibility level. The body has neither 'compatibility' nor another setting.");
+        }
+        SetConfig config = SetConfig.newBuilder()
+                .putAllValues(values)
+                .addAllRemoved(removed)
+                .build();
+        changes.change(
+                "alterSchemaConfig",
+                details(config),
+                command(call).setConfig(config).build());
+        return view(values, RegistryState.LEVEL);
+    }
+
+    /** The valid settings in a body, as they are stored. */
+    static Map<String, String> values(JsonNode body) {
         Map<String, String> values = new TreeMap<>();
         RegistryBodies.text(body, RegistryState.LEVEL)
                 .or(() -> RegistryBodies.text(body, RESPONSE_LEVEL_KEY))
@@ -84,29 +112,18 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         });
         RegistryBodies.flag(body, NORMALIZE).ifPresent(flag -> values.put(NORMALIZE, flag.toString()));
         ATTACHMENTS.forEach(name -> RegistryBodies.attachment(body, name).ifPresent(text -> values.put(name, text)));
-        List<String> removed = Stream.concat(
-                        Stream.of(RegistryState.LEVEL, RegistryState.POLICY, RegistryState.GROUP, NORMALIZE),
-                        ATTACHMENTS.stream())
-                .filter(name -> body.path(name).isNull() && !values.containsKey(name))
-                .toList();
-        if (values.isEmpty()
-                && removed.isEmpty()
-                && !body.has("validateRules")
-                && FIXED.keySet().stream().noneMatch(body::has)) {
-            throw new RegistryError(
-                    42203, "Invalid compatibility level. The body has neither 'compatibility' nor another setting.");
-        }
-        // metadata may hold secrets
-        String details = values.entrySet().stream()
-                .map(entry -> ATTACHMENTS.contains(entry.getKey()) ? entry.getKey() : entry.toString())
-                .collect(Collectors.joining(" "));
-        changes.change(
-                "alterSchemaConfig",
-                removed.isEmpty() ? details : (details + " removed=" + String.join(",", removed)).strip(),
-                command(call)
-                        .setConfig(SetConfig.newBuilder().putAllValues(values).addAllRemoved(removed))
-                        .build());
-        return view(values, RegistryState.LEVEL);
+        return values;
+    }
+
+    /** For the audit log. Metadata may hold secrets. */
+    static String details(SetConfig config) {
+        String details = new TreeMap<>(config.getValuesMap())
+                .entrySet().stream()
+                        .map(entry -> ATTACHMENTS.contains(entry.getKey()) ? entry.getKey() : entry.toString())
+                        .collect(Collectors.joining(" "));
+        return config.getRemovedCount() == 0
+                ? details
+                : (details + " removed=" + String.join(",", config.getRemovedList())).strip();
     }
 
     private Map<String, Object> resetConfig(RegistryCall call) {
@@ -144,7 +161,7 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     }
 
     private Map<String, String> updateMode(RegistryCall call) {
-        String mode = choice(RegistryBodies.text(call.body(), "mode").orElse(""), MODES, 42204, "mode");
+        String mode = validMode(RegistryBodies.text(call.body(), "mode").orElse(""));
         if (mode.equals(RegistryState.IMPORT)) {
             SchemaRights.requireImport();
         }
@@ -175,7 +192,11 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         return RegistryCommand.newBuilder().setSubject(call.subject()).setImporting(call.isImport());
     }
 
-    static String level(String given) {
+    static String validMode(String given) {
+        return choice(given, MODES, 42204, "mode");
+    }
+
+    private static String level(String given) {
         return choice(given, LEVELS, 42203, "compatibility level");
     }
 

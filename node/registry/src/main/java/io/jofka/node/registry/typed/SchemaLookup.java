@@ -203,6 +203,9 @@ final class SchemaLookup {
             if (clock.nanos() - nextSearchNanos < 0) {
                 return known;
             }
+            if (isLikely && known == null) {
+                catalog.askSources(id.isGuid ? new UUID(id.high, id.low).toString() : Integer.toString((int) id.low));
+            }
             boolean isCurrent = catchUp();
             Subjects now = subjects(rule);
             TopicSchema schema = now.find(id);

@@ -4,6 +4,7 @@ import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.lang.ref.WeakReference;
 import java.util.HashSet;
@@ -38,11 +39,19 @@ final class TopicSchema {
                 : catalog.parsed(id).map(ParsedSchema::recordNames).orElse(List.of()).stream()
                         .map(rule::subject)
                         .toList();
-        List<Version> own = catalog.usages(id).stream()
-                .filter(version -> subjects.contains(version.subject()))
-                .toList();
-        own.stream().filter(version -> !version.deleted()).forEach(version -> liveSubjects.add(version.subject()));
-        belongsToTopic = !own.isEmpty();
+        boolean belongs = false;
+        for (Version version : catalog.usages(id)) {
+            for (String subject : subjects) {
+                // a link has moved the schema there, and records of the topic still have it
+                if (version.subject().equals(subject) || version.subject().equals(RegistryState.lost(subject, id))) {
+                    belongs = true;
+                    if (!version.deleted()) {
+                        liveSubjects.add(subject);
+                    }
+                }
+            }
+        }
+        belongsToTopic = belongs;
         isLive = !liveSubjects.isEmpty();
         isAllLive = isLive && liveSubjects.size() == subjects.size();
     }

@@ -1,6 +1,7 @@
 package io.jofka.node.tier.backup;
 
 import com.google.common.collect.Maps;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.metadata.FeatureTable;
@@ -15,8 +16,10 @@ import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueSchedules;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.PushTarget;
+import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.machine.RestoredSubjects;
+import io.jofka.node.registry.machine.SchemaCopy;
 import io.jofka.node.registry.machine.SchemaUses;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.OperationRight;
@@ -137,15 +140,15 @@ record FolderMetadata(MetadataImage image, Backup backup, boolean hasAllTopics, 
         if (hasAllTopics && new RegistryState(all).subjects("").allMatch(isVisible)) {
             return all;
         }
-        RestoredSubjects subjects = new RestoredSubjects(FeatureTable.EMPTY, all);
+        RestoredSubjects subjects = new RestoredSubjects(all, isVisible);
         BackupContents.byTopic(backup.getLogsList().stream())
                 .keySet()
                 .forEach(topic -> subjects.addTopic(
-                        topic,
-                        topic,
-                        image.topic(topic).orElseThrow().configs().getOrDefault("schema.subjects", "topic"),
-                        isVisible));
-        subjects.addUsed(uses, isVisible);
-        return subjects.table();
+                        topic, topic, image.topic(topic).orElseThrow().configs()));
+        SchemaCopy.Plan plan = subjects.plan(FeatureTable.EMPTY, uses, false);
+        plan.findings().stream().filter(Finding::blocks).findFirst().ifPresent(conflict -> {
+            throw RegistryError.notPermitted(conflict.message());
+        });
+        return plan.result().table();
     }
 }

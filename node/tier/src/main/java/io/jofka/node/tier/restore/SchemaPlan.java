@@ -1,13 +1,14 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.machine.RestoredSubjects;
+import io.jofka.node.registry.machine.SchemaCopy;
 import io.jofka.node.registry.machine.SchemaUses;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.tier.backup.BackupContext;
@@ -33,49 +34,33 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
                 || saved.rows().isEmpty()) {
             return new SchemaPlan(List.of(), 0);
         }
-        RestoredSubjects subjects;
-        try {
-            subjects = subjects(input, topics, new SchemaUses(saved));
-            if (!RestoredSubjects.hasAll(subjects.table(), saved)) {
-                subjects = subjects(input, topics, uses(input, topics));
-            }
-        } catch (RegistryError conflict) {
-            throw BackupContext.rejection(
-                    "Schemas: " + conflict.getMessage() + " To restore the rest, add --no-schemas.");
+        RestoredSubjects subjects = new RestoredSubjects(saved, _ -> true);
+        topics.forEach(topic -> subjects.addTopic(topic.saved().name(), topic.name(), topic.configs()));
+        FeatureTable own = input.cluster().latestImage().table(FeatureTable.SCHEMAS);
+        boolean all = input.request().isForAllTopics() && !input.request().isCopy();
+        SchemaCopy.Plan plan = withoutConflict(subjects.plan(own, new SchemaUses(saved), all));
+        if (!subjects.isWithin(plan.result())) {
+            plan = withoutConflict(subjects.plan(own, uses(input, topics), all));
         }
-        if (!subjects.steps().isEmpty()) {
+        if (!plan.changes().isEmpty()) {
             CallerAccess.current().require(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER.name());
+            var changed = plan.changes().stream().map(change -> change.command().getSubject());
             notes.add((input.request().isDryRun() ? "Would add " : "Added ")
-                    + BackupChooser.count(subjects.addedVersions(), "schema version") + " of "
+                    + BackupChooser.count(plan.added().size(), "schema version") + " of "
                     + BackupChooser.count(
-                            subjects.changedSubjects().stream()
-                                    .filter(name -> !name.isEmpty())
-                                    .count(),
-                            "subject")
-                    + ".");
+                            changed.filter(name -> !name.isEmpty()).distinct().count(), "subject") + ".");
         }
-        return new SchemaPlan(
-                subjects.steps().stream()
-                        .map(rows ->
-                                List.<MetadataRecord>of(new MetadataRecord.TableChange(FeatureTable.SCHEMAS, 0, rows)))
-                        .toList(),
-                subjects.addedVersions());
+        var steps = plan.changes().stream()
+                .map(change -> List.<MetadataRecord>of(
+                        new MetadataRecord.TableChange(FeatureTable.SCHEMAS, 0, change.rows())));
+        return new SchemaPlan(steps.toList(), plan.added().size());
     }
 
-    private static RestoredSubjects subjects(RestoreInput input, List<TopicPlan> topics, SchemaUses uses) {
-        RestoredSubjects subjects = new RestoredSubjects(
-                input.cluster().latestImage().table(FeatureTable.SCHEMAS),
-                input.savedImage().table(FeatureTable.SCHEMAS));
-        if (input.request().isForAllTopics() && !input.request().isCopy()) {
-            subjects.addAll();
-        }
-        topics.forEach(topic -> subjects.addTopic(
-                topic.saved().name(),
-                topic.name(),
-                topic.configs().getOrDefault("schema.subjects", "topic"),
-                _ -> true));
-        subjects.addUsed(uses, _ -> true);
-        return subjects;
+    private static SchemaCopy.Plan withoutConflict(SchemaCopy.Plan plan) {
+        plan.findings().stream().filter(Finding::blocks).findFirst().ifPresent(conflict -> {
+            throw BackupContext.rejection("Schemas: " + conflict.message() + " To restore the rest, add --no-schemas.");
+        });
+        return plan;
     }
 
     /** Dead letters and copies name the schemas of other topics. Damage is reported elsewhere. */
