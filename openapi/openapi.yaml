@@ -2923,7 +2923,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Produce records
-      description: "The Content-Type names the format of keys and values. An invalid record rejects the whole request. A schema that its subject lacks is registered with the rights of the caller."
+      description: "The Content-Type names the format of keys and values. An invalid record rejects the whole request. A missing topic is created as for a Kafka producer. A schema that its subject lacks is registered with the rights of the caller."
       requestBody: {required: true, content: {application/vnd.kafka.json.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.binary.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.avro.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.protobuf.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.jsonschema.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}}}
       responses:
         '200': {description: "At least one record is stored. Those of a partition that has failed have an error", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyProduceResult'}}}}
@@ -3150,6 +3150,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: List topics (v3)
+      parameters: [{name: include_authorized_operations, in: query, description: "With true, list the operations that the caller may use", schema: {type: string, maxLength: 65536}}]
       responses:
         '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicList'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
@@ -3173,6 +3174,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Get a topic (v3)
+      parameters: [{name: include_authorized_operations, in: query, description: "With true, list the operations that the caller may use", schema: {type: string, maxLength: 65536}}]
       responses:
         '200': {description: "The topic", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicResource'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
@@ -3197,6 +3199,333 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ProxyStreamRecord'}}}}
       responses:
         '200': {description: "One line for each record, in order. Its error_code is 200 if the record is stored", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyDelivery'}, x-item-schema: {$ref: '#/components/schemas/ProxyDelivery'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Brokers
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: List the online brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyBrokerList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: getV3Broker
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: Get an online broker (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyBroker'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/partition-replicas:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: listV3BrokerReplicas
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List the replicas of a broker (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/-/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3AllBrokerConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of all brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: listV3BrokerConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of a broker (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3BrokerConfig
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a setting of a broker (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/broker-configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3ClusterConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the defaults that are set for all brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/broker-configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3ClusterConfig
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a default that is set for all brokers (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/-/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3AllTopicConfigs
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of all topics (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3TopicConfigs
+      x-right: describe-configs topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of a topic (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3TopicConfig
+      x-right: describe-configs topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a setting of a topic (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3Partitions
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List partitions (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Partition
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/offset:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Offsets
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the start and end of a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionOffsets'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/replicas:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: listV3Replicas
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List the replicas of a partition (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/replicas/{node}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: getV3Replica
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a replica (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/-/partitions/-/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Reassignments
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List reassignments (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/-/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3TopicReassignments
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the reassignments of a topic (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Reassignment
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the replicas that a partition is adding and removing (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignment'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Groups
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List consumer groups (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyGroupList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: getV3Group
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a consumer group (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyGroup'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: listV3Consumers
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the consumers of a group (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}]
+    get:
+      operationId: getV3Consumer
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a consumer (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMember'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}/assignments:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}]
+    get:
+      operationId: listV3Assignments
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the partitions of a consumer (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberAssignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}/assignments/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Assignment
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a partition of a consumer (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberAssignment'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lags:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: listV3Lags
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the lags of a group (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLagList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lags/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Lag
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the lag of a group in a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLag'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lag-summary:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: getV3LagSummary
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the total and the highest lag of a group (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLagSummary'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/acls:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Acls
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Search ACLs (v3)
+      parameters:
+        - {name: resource_type, in: query, description: Type of the resource, schema: {type: string, enum: [ANY, TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID, DELEGATION_TOKEN, USER]}}
+        - {name: resource_name, in: query, description: Name or prefix of the resource, schema: {type: string, maxLength: 65536}}
+        - {name: pattern_type, in: query, description: MATCH selects all patterns that apply to the name, schema: {type: string, enum: [ANY, MATCH, LITERAL, PREFIXED]}}
+        - {name: principal, in: query, description: Principal of the ACL, schema: {type: string, maxLength: 65536}}
+        - {name: host, in: query, description: Host of the ACL, schema: {type: string, maxLength: 65536}}
+        - {name: operation, in: query, description: Operation of the ACL, schema: {type: string, enum: [ANY, ALL, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE, CREATE_TOKENS, DESCRIBE_TOKENS, TWO_PHASE_COMMIT]}}
+        - {name: permission, in: query, description: Permission of the ACL, schema: {type: string, enum: [ANY, ALLOW, DENY]}}
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyAclList'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
   # ---------------------------------------------------------------- standard
   /problems:
@@ -3358,7 +3687,8 @@ components:
     Original: {name: original, in: query, description: "The stored record of which the records are edits, as PARTITION:OFFSET or TOPIC:PARTITION:OFFSET. They keep its schemas, messages, key, value, headers and partition unless they give others. Needs the right to read it", schema: {type: string, maxLength: 300}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
     Instance: {name: instance, in: path, required: true, description: Name of the consumer instance, schema: {type: string}}
-    Cluster: {name: cluster, in: path, required: true, description: The id of this cluster, schema: {type: string}}
+    Cluster: {name: cluster, in: path, required: true, description: The id of this cluster. A produce request may have any id, schema: {type: string}}
+    SettingName: {name: name, in: path, required: true, description: Name of a setting, schema: {type: string}}
     Subject: {name: subject, in: path, required: true, description: "Name of the subject. Encode a slash as %2F", schema: {type: string, minLength: 1, maxLength: 1000}}
     SchemaVersion: {name: version, in: path, required: true, description: "A version number, or latest", schema: {type: string}}
     SchemaId: {name: id, in: path, required: true, description: "Id of the schema", schema: {type: integer, format: int32}}
@@ -6076,7 +6406,6 @@ components:
     ProxyLink:
       type: object
       x-internal: true
-      description: "Only the link to the topics leads to an operation"
       required: [related]
       properties:
         related: {type: string}
@@ -6096,6 +6425,7 @@ components:
         kind: {type: string}
         metadata: {$ref: '#/components/schemas/ProxyMetadata'}
         cluster_id: {type: string}
+        controller: {$ref: '#/components/schemas/ProxyLink'}
         acls: {$ref: '#/components/schemas/ProxyLink'}
         brokers: {$ref: '#/components/schemas/ProxyLink'}
         broker_configs: {$ref: '#/components/schemas/ProxyLink'}
@@ -6125,6 +6455,273 @@ components:
         partitions: {$ref: '#/components/schemas/ProxyLink'}
         configs: {$ref: '#/components/schemas/ProxyLink'}
         partition_reassignments: {$ref: '#/components/schemas/ProxyLink'}
+        authorized_operations: {type: array, items: {type: string}}
+    ProxyBrokerList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyBroker'}}
+    ProxyBroker:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, broker_id, configs, partition_replicas]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        broker_id: {type: integer, format: int32}
+        host: {type: string, nullable: true}
+        port: {type: integer, format: int32, nullable: true}
+        rack: {type: string, nullable: true}
+        configs: {$ref: '#/components/schemas/ProxyLink'}
+        partition_replicas: {$ref: '#/components/schemas/ProxyLink'}
+    ProxySettingList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxySetting'}}
+    ProxySetting:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, name, source, is_default, is_read_only, is_sensitive, synonyms]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        broker_id: {type: integer, format: int32}
+        config_type: {type: string}
+        name: {type: string}
+        value: {type: string, nullable: true}
+        source: {type: string}
+        is_default: {type: boolean}
+        is_read_only: {type: boolean}
+        is_sensitive: {type: boolean}
+        synonyms: {type: array, items: {$ref: '#/components/schemas/ProxySynonym'}}
+    ProxyPartitionResourceList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyPartitionResource'}}
+    ProxyPartitionResource:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, replicas, reassignment]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        leader: {$ref: '#/components/schemas/ProxyLink'}
+        replicas: {$ref: '#/components/schemas/ProxyLink'}
+        reassignment: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyPartitionOffsets:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, earliest_offset, latest_offset]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        earliest_offset: {type: integer, format: int64}
+        latest_offset: {type: integer, format: int64}
+    ProxyReplicaResourceList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyReplicaResource'}}
+    ProxyReplicaResource:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, broker_id, is_leader, is_in_sync, broker]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        broker_id: {type: integer, format: int32}
+        is_leader: {type: boolean}
+        is_in_sync: {type: boolean}
+        broker: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyReassignmentList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyReassignment'}}
+    ProxyReassignment:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, adding_replicas, removing_replicas, replicas]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        adding_replicas: {type: array, items: {type: integer, format: int32}}
+        removing_replicas: {type: array, items: {type: integer, format: int32}}
+        replicas: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyGroupList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyGroup'}}
+    ProxyGroup:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, is_simple, partition_assignor, state, type, is_mixed_consumer_group, consumers, lag_summary]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        is_simple: {type: boolean}
+        partition_assignor: {type: string}
+        state: {type: string}
+        type: {type: string}
+        is_mixed_consumer_group: {type: boolean}
+        coordinator: {$ref: '#/components/schemas/ProxyLink'}
+        consumers: {$ref: '#/components/schemas/ProxyLink'}
+        lag_summary: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyMemberList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyMember'}}
+    ProxyMember:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, consumer_id, client_id, assignments]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        consumer_id: {type: string}
+        instance_id: {type: string, nullable: true}
+        client_id: {type: string}
+        assignments: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyMemberAssignmentList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyMemberAssignment'}}
+    ProxyMemberAssignment:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, consumer_id, topic_name, partition_id, partition, lag]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        consumer_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        partition: {$ref: '#/components/schemas/ProxyLink'}
+        lag: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyLagList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyLag'}}
+    ProxyLag:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, topic_name, partition_id, current_offset, log_end_offset, lag, consumer_id, client_id]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        current_offset: {type: integer, format: int64}
+        log_end_offset: {type: integer, format: int64}
+        lag: {type: integer, format: int64}
+        consumer_id: {type: string}
+        instance_id: {type: string, nullable: true}
+        client_id: {type: string}
+    ProxyLagSummary:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, max_lag_consumer_id, max_lag_client_id, max_lag_topic_name, max_lag_partition_id, max_lag, total_lag]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        max_lag_consumer_id: {type: string}
+        max_lag_instance_id: {type: string, nullable: true}
+        max_lag_client_id: {type: string}
+        max_lag_topic_name: {type: string}
+        max_lag_partition_id: {type: integer, format: int32}
+        max_lag: {type: integer, format: int64}
+        total_lag: {type: integer, format: int64}
+        max_lag_consumer: {$ref: '#/components/schemas/ProxyLink'}
+        max_lag_partition: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyAclList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyAcl'}}
+    ProxyAcl:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, resource_type, resource_name, pattern_type, principal, host, operation, permission]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        resource_type: {type: string}
+        resource_name: {type: string}
+        pattern_type: {type: string}
+        principal: {type: string}
+        host: {type: string}
+        operation: {type: string}
+        permission: {type: string}
+    ProxySynonym:
+      type: object
+      x-internal: true
+      required: [name, source]
+      properties:
+        name: {type: string}
+        value: {type: string, nullable: true}
+        source: {type: string}
     ProxyTopicSpec:
       type: object
       x-internal: true

@@ -8,6 +8,7 @@
   <name>Jofka node: proxy</name>
   <description>The API of Confluent's REST Proxy.</description>
   <dependencies>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-admin</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
   </dependencies>

@@ -74,7 +74,10 @@ final class AccessMatrixTest {
             "listSubjects",
             "listSchemas",
             "listProxyTopics",
-            "listV3Topics");
+            "listV3Topics",
+            "listV3AllTopicConfigs",
+            "listV3BrokerReplicas",
+            "listV3Groups");
     /** Also open to those who may read a schema that references the version. */
     private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchemaVersionText");
 
@@ -94,7 +97,8 @@ final class AccessMatrixTest {
                 call("POST", "/api/v1/topics", "{\"name\":\"t\",\"partitions\":2}", ROOT)
                         .statusCode(),
                 is(201));
-        String mode = "{\"configs\":{\"security.mode\":\"enforce\"}}";
+        // once an operation has deleted the topic, producing would also need the right to create it
+        String mode = "{\"configs\":{\"security.mode\":\"enforce\",\"auto.create.topics.enable\":\"false\"}}";
         assertThat(call("PATCH", "/api/v1/nodes/default/configs", mode, ROOT).statusCode(), is(200));
     }
 

@@ -128,6 +128,31 @@ final class ProxyRightsTest {
                 containsString("no right to describe topic 'secret'"));
     }
 
+    @Test
+    void aProduceRequestCreatesItsTopicOnlyWithTheRightAndTheSetting() {
+        String body = "{'records':[{'value':'AA=='}]}";
+        permit("ann", "topic", "new", "write");
+        assertThat(call("ann", "POST", "/topics/new", body).body(), containsString("no right to create topic 'new'"));
+        permit("ann", "topic", "new", "create");
+        assertThat(status("ann", "POST", "/topics/new", body), is(200));
+        call("root", "PATCH", "/api/v1/nodes/default/configs", "{'configs':{'auto.create.topics.enable':'false'}}");
+        assertThat(status("root", "POST", "/topics/other", body), is(404));
+    }
+
+    @Test
+    void theListsOfV3LeaveOutWhatTheCallerMayNotSee() {
+        assertThat(status("root", "POST", "/consumers/g", "{'name':'r','auto.offset.reset':'earliest'}"), is(200));
+        String offsets = "{'offsets':[{" + SECRET + ",'offset':0},{'topic':'own','partition':0,'offset':0}]}";
+        assertThat(status("root", "POST", "/consumers/g/instances/r/offsets", offsets), is(200));
+        for (String path : List.of("/topics/-/configs", "/brokers/1/partition-replicas", "/consumer-groups/g/lags")) {
+            assertThat(
+                    call("ann", "GET", cluster() + path, "").body(),
+                    allOf(containsString("own"), not(containsString("secret"))));
+        }
+        permit("ann", "topic", "secret", "describe");
+        assertThat(call("ann", "GET", cluster() + "/topics/-/configs", "").body(), not(containsString("secret")));
+    }
+
     private String cluster() {
         return "/v3/clusters/" + node.cluster.current().clusterId();
     }

@@ -52,6 +52,7 @@ final class UserViews {
             "offset", List.of("0"),
             "group", List.of("early", "late"),
             "member", List.of("member"),
+            "name", List.of("retention.ms"),
             "queue", List.of("q1"),
             "transaction", List.of("t1"),
             "user", List.of(Site.USER));
@@ -148,11 +149,13 @@ final class UserViews {
     /** All fields that must not change, by their operation, path and JSON pointer. */
     private static Map<String, String> read(World world, Set<String> causes) {
         Map<String, String> fields = new TreeMap<>();
+        String cluster =
+                world.api().get("//v3/clusters").at("/data/0/cluster_id").asText();
         paths(world).forEach((operation, template) -> {
             if (isExempt(operation, "", Set.of(NOT_READ))) {
                 return;
             }
-            for (String path : fill(template)) {
+            for (String path : fill(template.replace("{cluster}", cluster))) {
                 Response response = world.api().send(Request.get("/" + path + QUERIES.getOrDefault(operation, "")));
                 JsonNode body = response.isOk() ? response.json() : Rest.JSON.valueToTree(response.status());
                 flatten("", body, (pointer, value) -> {
@@ -187,7 +190,15 @@ final class UserViews {
         } else if (json.isArray()) {
             for (int i = 0; i < json.size(); i++) {
                 JsonNode item = json.get(i);
-                String name = Stream.of("name", "topic_name", "transaction", "topic", "partition", "offset")
+                String name = Stream.of(
+                                "name",
+                                "topic_name",
+                                "partition_id",
+                                "broker_id",
+                                "transaction",
+                                "topic",
+                                "partition",
+                                "offset")
                         .filter(key -> item.path(key).isValueNode())
                         .map(key -> item.path(key).asText())
                         .collect(Collectors.joining(":"));

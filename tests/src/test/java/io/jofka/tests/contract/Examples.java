@@ -259,6 +259,9 @@ final class Examples {
         send("produceProxyRecords", "topic=proxied", RECORDS);
         send("produceProxyPartitionRecords", "topic=proxied", RECORDS);
         send("produceV3Records", "topic=proxied", "{'headers':[{'name':'a'}],'value':{'type':'JSON','data':1}}");
+        send("getV3TopicConfig", "name=retention.ms", "");
+        send("getV3BrokerConfig", "name=log.retention.ms", "");
+        send("getV3ClusterConfig", "name=log.retention.ms", "");
         send("deleteV3Topic", "topic=proxied", "");
         names.put("instance", "c-1");
         String group = "group=g-3";

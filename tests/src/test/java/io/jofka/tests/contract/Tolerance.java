@@ -32,11 +32,22 @@ final class Tolerance {
     private static boolean coversInProxy(Call call, Flaw flaw) {
         String operation = call.operation().id();
         return switch (flaw.kind()) {
-            // the numbers of a produce request may be in quotes
+            // the first one counts
+            case UNKNOWN_PARAMETER, REPEATED_PARAMETER -> true;
+            // an empty parameter is absent, and the words of a search for ACLs may have any case
+            case PARAMETER_VALUE ->
+                flaw.value().isEmpty()
+                        || (operation.equals("listV3Acls") && flaw.value().matches("(?i)[a-z_]+"));
+            // only formats with schemas read their members, and scalars are converted
             case MEMBER_VALUE ->
-                operation.startsWith("produce")
-                        && flaw.type().equals("integer")
-                        && flaw.value().matches("\"-?[0-9]+\"");
+                (flaw.name().matches("/(key|value)_schema(_id)?")
+                                && !call.type().matches(".*(avro|protobuf|jsonschema).*"))
+                        || switch (flaw.type()) {
+                            case "integer" -> flaw.value().matches("\"( *[+-]?[0-9]+ *)?\"|[0-9]+\\.0");
+                            case "boolean" -> flaw.value().matches("(?i)\"?(true|false|0|1|)\"?");
+                            case "string" -> flaw.value().matches("true|false|-?[0-9][0-9.eE+-]*");
+                            default -> false;
+                        };
             // a stream has any number of documents, and each has its own result
             case NOT_JSON -> operation.equals("produceV3Records");
             default -> false;

@@ -16,19 +16,26 @@ import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -143,7 +150,6 @@ class ProxyProduceIT {
         assertError(proxy.produce("bad", "json", "{'records':[{'value':1},{'partition':1}]}"), 40402, "no partition 1");
         assertError(proxy.produce("bad", "json", "{'records':[{'value':1}]} x"), 400, "not valid JSON");
         assertError(proxy.produce("bad", "json", "{'records':[{'valur':1}]}"), 422, "Unknown field 'valur'");
-        assertError(proxy.produce("bad", "json", "{'records':[{'value':1}]," + ints + "}"), 42205, "has no schemas");
         assertError(proxy.produce("bad", "avro", "{'records':[]," + ints + "}"), 422, "at least one record");
         assertError(
                 proxy.produce("bad", "avro", "{'records':[{'key':1,'value':1}]," + ints + "}"), 42201, "key_schema");
@@ -160,7 +166,7 @@ class ProxyProduceIT {
                 proxy.produce("bad", "avro", "{'records':[{'value':1}],'value_schema_id':9999}"),
                 42205,
                 "not a version of subject 'bad-value'");
-        assertError(proxy.produce("absent", "json", "{'records':[{'value':1}]}"), 40401, "does not exist");
+        assertError(proxy.produce("in%20valid", "json", "{'records':[{'value':1}]}"), 40401, "does not exist");
         assertError(
                 proxy.send("POST", "/topics/bad", "application/vnd.kafka.json.v1+json", "{}"), 415, "not supported");
         assertError(
@@ -365,6 +371,139 @@ class ProxyProduceIT {
                 .orFail()
                 .json();
         assertThat(placed.path("partitions_count").asInt(), is(2));
+    }
+
+    @Test
+    void aMissingTopicIsCreatedAsForAKafkaProducer() {
+        String one = "{'records':[{'value':1}]}";
+        proxy.produce("auto-2", "json", one).orFail();
+        assertThat(
+                proxy.send("POST", "/v3/clusters/any/topics/auto-3/records", JSON, "{'value':{'type':'JSON','data':1}}")
+                        .text(),
+                containsString(json("'error_code':200,'cluster_id':'any'")));
+        assertThat(proxy.stored("auto-2", "value"), contains(hex("1")));
+        assertThat(proxy.stored("auto-3", "value"), contains(hex("1")));
+        assertError(proxy.produce("__cluster_metadata", "json", one), 40401, "does not exist");
+    }
+
+    @Test
+    void scalarsAreConvertedAndWhatIsNotNeededIsIgnored() {
+        String spec = "{'topic_name':'lax','partitions_count':'2','replication_factor':'','validate_only':'false',"
+                + "'configs':[{'name':'retention.ms','value':-1},{'name':'preallocate','value':true}]}";
+        assertThat(
+                proxy.send("POST", cluster + "/topics", JSON, spec)
+                        .orFail()
+                        .json()
+                        .path("partitions_count")
+                        .asInt(),
+                is(2));
+        assertThat(
+                proxy.get(cluster + "/topics/lax/configs/preallocate")
+                        .json()
+                        .path("value")
+                        .asText(),
+                is("true"));
+        assertError(
+                proxy.send("POST", cluster + "/topics", JSON, "{'topic_name':'a','partitions_count':'x'}"),
+                422,
+                "partitions_count");
+        String body =
+                "{'value_schema':'','value_schema_id':0,'key_schema':'x','records':[{'value':1,'partition':0.0}]}";
+        proxy.send("POST", "/topics/lax?api_key=k", ProxyClient.type("json") + "; charset=ISO-8859-1", body)
+                .orFail();
+        assertThat(
+                stream("lax", "{'partition_id':'0','timestamp':1767225600.5}")
+                        .getFirst()
+                        .path("timestamp")
+                        .asText(),
+                is("2026-01-01T00:00:00.500Z"));
+        String instance = proxy.assigned("lax", "json");
+        proxy.post(instance + "/positions", "{'offsets':[{'topic':'lax','partition':'0','offset':'1'}]}")
+                .orFail();
+        assertThat(
+                proxy.get(instance + "/records?timeout=0&timeout=x&max_bytes=")
+                        .json()
+                        .findValuesAsText("offset"),
+                contains("1"));
+        proxy.delete(instance).orFail();
+    }
+
+    @Test
+    void recordsThatNeedSeveralBatchesKeepTheirOrderAndOffsets() {
+        node.api().createTopic("split", 2, Map.of("max.message.bytes", "200"));
+        List<String> values = IntStream.range(0, 9)
+                .mapToObj(i -> "'" + String.valueOf(i).repeat(50) + "'")
+                .toList();
+        String records = values.stream()
+                .map(value -> "{'partition':0,'value':" + value + "},{'partition':1}")
+                .collect(Collectors.joining(",", "{'records':[", "]}"));
+        assertThat(
+                proxy.produce("split", "json", records).orFail().json().findValuesAsText("offset"),
+                is(IntStream.range(0, 18).mapToObj(i -> "" + i / 2).toList()));
+        String lines = values.stream()
+                .map(value -> "{'partition_id':0,'value':{'type':'JSON','data':" + value + "}}")
+                .collect(Collectors.joining());
+        assertThat(
+                stream("split", lines).stream()
+                        .map(result -> result.path("offset").asInt())
+                        .toList(),
+                is(IntStream.range(9, 18).boxed().toList()));
+        assertThat(
+                proxy.stored("split", "value"),
+                is(Stream.concat(values.stream(), values.stream())
+                        .map(ProxyProduceIT::hex)
+                        .toList()));
+    }
+
+    @Test
+    void v3ShowsLagsAndEveryLinkLeadsToAnAnswer() {
+        create("linked", 2);
+        proxy.produce("linked", "json", "{'records':[{'partition':1},{'partition':1},{'partition':1},{'partition':0}]}")
+                .orFail();
+        String instance = proxy.consumer("a%2Fb%20c", "json", ",'auto.commit.enable':false");
+        proxy.post(instance + "/subscription", "{'topics':['linked']}").orFail();
+        String group = cluster + "/consumer-groups/a%2Fb%20c";
+        Await.until(
+                Duration.ofSeconds(60),
+                "the consumer has its partitions",
+                () -> !proxy.read(instance).isEmpty());
+        proxy.post(instance + "/offsets", "{'offsets':[{'topic':'linked','partition':1,'offset':0}]}")
+                .orFail();
+        JsonNode summary = proxy.get(group + "/lag-summary").orFail().json();
+        assertThat(
+                Stream.of("total_lag", "max_lag", "max_lag_partition_id")
+                        .map(name -> summary.path(name).asInt())
+                        .toList(),
+                contains(3, 2, 1));
+        assertThat(proxy.get(group + "/lags").json().findValuesAsText("current_offset"), contains("0", "1"));
+        String acl =
+                "{'items':[{'principal':'User:a b','resourceType':'topic','resourceName':'linked','operation':'read'}]}";
+        proxy.send("POST", "/api/v1/acls", JSON, acl).orFail();
+        assertThat(
+                proxy.get(cluster + "/acls?operation=read").json().findValuesAsText("principal"), contains("User:a b"));
+        assertThat(proxy.get(cluster + "/acls?operation=WRITE").json().findValuesAsText("principal"), empty());
+        assertThat(
+                proxy.get(cluster + "/topics/linked/configs/retention.ms")
+                        .json()
+                        .path("source")
+                        .asText(),
+                is("DYNAMIC_TOPIC_CONFIG"));
+        assertThat(followLinks("/v3/clusters"), hasItem(containsString("/assignments/linked/partitions/1")));
+        proxy.delete(instance).orFail();
+    }
+
+    /** Returns the addresses that it has read. Of the topics, it takes only one. */
+    private static Set<String> followLinks(String start) {
+        Set<String> seen = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(start));
+        while (!open.isEmpty()) {
+            JsonNode body = proxy.get(open.remove()).orFail().json();
+            Stream.concat(body.findValuesAsText("self").stream(), body.findValuesAsText("related").stream())
+                    .map(url -> url.substring(url.indexOf("/v3/")))
+                    .filter(path -> !path.matches(".*/topics/(?!linked|-).*") && seen.add(path))
+                    .forEach(open::add);
+        }
+        return seen;
     }
 
     @Test

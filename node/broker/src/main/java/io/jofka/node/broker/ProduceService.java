@@ -40,6 +40,7 @@ public interface ProduceService {
      * @param order present if such a producer may also start with any sequence once this rules out an earlier batch;
      *     holds only on the node that received the batches
      * @param duplicateOnly whether to store nothing: unless the batch is a duplicate, the answer is {@code INVALID_RECORD}
+     * @param retriesUntilTimeout whether to use the whole time for an unavailable or overloaded leader, since the client will not retry
      */
     record ProduceOptions(
             Acks acks,
@@ -48,9 +49,10 @@ public interface ProduceService {
             Optional<Transaction> transaction,
             FirstSequence first,
             Optional<BatchOrder.Check> order,
-            boolean duplicateOnly) {
+            boolean duplicateOnly,
+            boolean retriesUntilTimeout) {
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
-            this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty(), false);
+            this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty(), false, false);
         }
 
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted) {
@@ -60,17 +62,28 @@ public interface ProduceService {
         /** For clients that build their batches themselves, and may have several in flight. */
         public static ProduceOptions pipelined(
                 Acks acks, int timeoutMs, Optional<Transaction> transaction, Optional<BatchOrder.Check> order) {
-            return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order, false);
+            return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order, false, false);
         }
 
         /** For an attempt that does not directly follow the arrival of the batches. */
         public ProduceOptions delayed(int leftMs) {
             return new ProduceOptions(
-                    acks, leftMs, trusted, transaction, first, order.map(BatchOrder.Check::delayed), duplicateOnly);
+                    acks,
+                    leftMs,
+                    trusted,
+                    transaction,
+                    first,
+                    order.map(BatchOrder.Check::delayed),
+                    duplicateOnly,
+                    retriesUntilTimeout);
         }
 
         public ProduceOptions asDuplicateOnly() {
-            return new ProduceOptions(acks, timeoutMs, trusted, transaction, first, order, true);
+            return new ProduceOptions(acks, timeoutMs, trusted, transaction, first, order, true, retriesUntilTimeout);
+        }
+
+        public ProduceOptions retryingUntilTimeout() {
+            return new ProduceOptions(acks, timeoutMs, trusted, transaction, first, order, duplicateOnly, true);
         }
     }
 

@@ -9,7 +9,7 @@ import io.jofka.node.proxy.exchange.NodeUrl;
 import io.jofka.node.proxy.exchange.ProxyRoutes;
 import io.jofka.node.proxy.produce.ProduceRequests;
 import io.jofka.node.proxy.topics.V2Metadata;
-import io.jofka.node.proxy.topics.V3Topics;
+import io.jofka.node.proxy.v3.V3Routes;
 import io.jofka.node.records.Records;
 import io.jofka.node.records.produce.CompatibleProduce;
 import io.jofka.node.registry.Registry;
@@ -79,7 +79,7 @@ public final class RestProxy implements NodeFeature {
         NodeUrl url = new NodeUrl(platform.images(), platform.nodeId(), config.url());
         this.consumers = new ConsumerInstances(platform.node(), config.maxConsumers(), config.consumerTimeoutMs());
         new V2Metadata(platform).addTo(routes);
-        new V3Topics(platform, url).addTo(routes);
+        new V3Routes(platform, url, routes).addAll(groups);
         new ProduceRequests(platform, produce, schemas).addTo(routes);
         new ConsumerRoutes(platform, new ResidentMembers(platform, groups), consumers, url).addTo(routes);
     }

@@ -83,7 +83,8 @@ public final class Records implements NodeFeature {
         ProduceRoutes produce = new ProduceRoutes(
                 platform.data(), targets, platform.images(), log, platform.producerIds(), idempotency, sticky);
         register(extensions.routes(), produce);
-        this.compatible = new CompatibleProduce(platform.data(), targets, log.produce(), sticky);
+        this.compatible =
+                new CompatibleProduce(platform.data(), targets, log.produce(), platform.producerIds(), sticky);
         SearchRoutes search = new SearchRoutes(new SearchContext(
                 platform.data(),
                 platform.images(),

@@ -7,15 +7,9 @@ import java.util.List;
  *
  * @param binds one per listener, {@link #LISTENER} among them
  * @param nodeId id of this node as seen by clients
- * @param autoCreateTopics whether a metadata request creates the topics it names (Kafka's auto.create.topics.enable)
  * @param startConfigs startup configuration of the node, which clients can read
  */
-public record KafkaConfig(
-        List<BindAddress> binds,
-        int nodeId,
-        boolean autoCreateTopics,
-        KafkaLimits limits,
-        List<StartConfig> startConfigs) {
+public record KafkaConfig(List<BindAddress> binds, int nodeId, KafkaLimits limits, List<StartConfig> startConfigs) {
     /** The name of the listener that every broker has. */
     public static final String LISTENER = "kafka";
 
@@ -26,7 +20,7 @@ public record KafkaConfig(
 
     public static KafkaConfig defaults() {
         return new KafkaConfig(
-                List.of(new BindAddress(LISTENER, "127.0.0.1", 9092)), 1, true, KafkaLimits.defaults(), List.of());
+                List.of(new BindAddress(LISTENER, "127.0.0.1", 9092)), 1, KafkaLimits.defaults(), List.of());
     }
 
     /** With a single listener. */
@@ -35,18 +29,18 @@ public record KafkaConfig(
     }
 
     public KafkaConfig listeningOn(List<BindAddress> newBinds) {
-        return new KafkaConfig(newBinds, nodeId, autoCreateTopics, limits, startConfigs);
+        return new KafkaConfig(newBinds, nodeId, limits, startConfigs);
     }
 
     public KafkaConfig withNodeId(int newNodeId) {
-        return new KafkaConfig(binds, newNodeId, autoCreateTopics, limits, startConfigs);
+        return new KafkaConfig(binds, newNodeId, limits, startConfigs);
     }
 
     public KafkaConfig withLimits(KafkaLimits newLimits) {
-        return new KafkaConfig(binds, nodeId, autoCreateTopics, newLimits, startConfigs);
+        return new KafkaConfig(binds, nodeId, newLimits, startConfigs);
     }
 
     public KafkaConfig withStartConfigs(List<StartConfig> newStartConfigs) {
-        return new KafkaConfig(binds, nodeId, autoCreateTopics, limits, newStartConfigs);
+        return new KafkaConfig(binds, nodeId, limits, newStartConfigs);
     }
 }

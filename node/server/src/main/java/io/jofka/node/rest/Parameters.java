@@ -56,6 +56,15 @@ public final class Parameters {
 
     /** Throws a problem for a parameter that the OpenAPI document does not list for the operation of the request. */
     public static Parameters of(ServerRequest request) {
+        return of(request, false);
+    }
+
+    /** Ignores unknown and empty parameters, and all but the first value of a repeated one. */
+    public static Parameters lenient(ServerRequest request) {
+        return of(request, true);
+    }
+
+    private static Parameters of(ServerRequest request, boolean isLenient) {
         UriQuery query = request.query();
         if (query.rawValue().isEmpty()) {
             return NONE;
@@ -68,12 +77,16 @@ public final class Parameters {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "The query is not percent-encoded UTF-8.");
         }
-        return new Parameters(
-                all,
-                OperationMatch.of(request)
-                        .operation()
-                        .map(OpenApiContract.Operation::query)
-                        .orElse(Map.of()));
+        Map<String, OpenApiContract.QuerySchema> accepted = OperationMatch.of(request)
+                .operation()
+                .map(OpenApiContract.Operation::query)
+                .orElse(Map.of());
+        if (isLenient) {
+            all.keySet().retainAll(accepted.keySet());
+            all.values().removeIf(given -> given.isEmpty() || given.getFirst().isEmpty());
+            all.replaceAll((_, given) -> List.of(given.getFirst()));
+        }
+        return new Parameters(all, accepted);
     }
 
     private static Problem.Pointer fault(String name, String detail) {

@@ -1,20 +1,13 @@
 package io.jofka.node.admin.kafka;
 
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.RequestContext;
-import io.jofka.node.kafka.StartConfig;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.NamedConfigs;
-import io.jofka.node.metadata.NodeImage.Endpoint;
-import io.jofka.node.metadata.config.ConfigKey.ValueType;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -114,48 +107,16 @@ record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, Kafka
 
     private Described node(String name) {
         if (name.isEmpty()) {
-            return Described.of(
-                    configs.ofNode(name).stream()
-                            .filter(config -> config.source() == EffectiveConfig.Source.CLUSTER)
-                            .toList(),
-                    ConfigEntries::ofCluster);
+            return new Described(Errors.NONE, "", described().ofAllNodes());
         }
         if (!isLocalNode(name)) {
             return wrongNodeError(name);
         }
-        Map<String, DescribeConfigsResourceResult> all = new LinkedHashMap<>();
-        configs.ofNode(Integer.toString(node.nodeId()))
-                .forEach(config -> all.put(config.key().name(), ConfigEntries.of(config)));
-        for (StartConfig config : node.startConfigs()) {
-            all.merge(config.name(), ConfigEntries.of(config), (changed, atStart) -> {
-                changed.synonyms().addAll(atStart.synonyms());
-                return changed;
-            });
-        }
-        images.current()
-                .node(node.nodeId())
-                .map(self -> advertised(self.listeners()))
-                .filter(addresses -> !addresses.isEmpty())
-                .map(addresses -> new StartConfig(
-                        "advertised.listeners",
-                        ValueType.LIST,
-                        addresses,
-                        "jofka.advertised-address",
-                        true,
-                        Optional.empty()))
-                .ifPresent(config -> all.put(config.name(), ConfigEntries.of(config)));
-        return new Described(Errors.NONE, "", List.copyOf(all.values()));
+        return new Described(Errors.NONE, "", described().ofThisNode());
     }
 
-    private String advertised(Map<String, Endpoint> endpoints) {
-        List<String> addresses = new ArrayList<>();
-        for (BindAddress bind : node.binds()) {
-            Endpoint endpoint = endpoints.get(bind.listener());
-            if (endpoint != null) {
-                addresses.add(StartConfig.listener(bind, endpoint.host(), endpoint.port()));
-            }
-        }
-        return String.join(",", addresses);
+    private DescribedConfigs described() {
+        return new DescribedConfigs(configs.effective(), images, node);
     }
 
     private Described loggers(String name) {

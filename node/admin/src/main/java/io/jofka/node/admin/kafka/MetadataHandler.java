@@ -12,18 +12,14 @@ import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.RateLimitedLog;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.AutoCreation;
 import io.jofka.node.kafka.handler.BrokerEndpoints;
 import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.TopicNames;
-import io.jofka.node.metadata.config.ConfigKey;
-import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -44,20 +40,17 @@ final class MetadataHandler {
     /** Clients of these versions, such as kafkajs, do not ask again for an unknown topic: they get the new one at once. */
     private static final short LAST_VERSION_WITH_CREATED = 6;
 
-    private static final ConfigKey AUTO_CREATE =
-            NodeConfigKeys.table().key(NodeConfigKeys.AUTO_CREATE_TOPICS).orElseThrow();
-
     private final KafkaConfig config;
     private final MetadataImages images;
     private final TopicAdmin topics;
-    private final EffectiveConfigs configs;
+    private final MetadataServices metadata;
     private final RateLimitedLog log;
 
     MetadataHandler(KafkaConfig config, MetadataServices metadata, Clock clock) {
         this.config = config;
         this.images = metadata.images();
         this.topics = metadata.topics();
-        this.configs = metadata.configs();
+        this.metadata = metadata;
         this.log = new RateLimitedLog(clock);
     }
 
@@ -110,35 +103,31 @@ final class MetadataHandler {
     /** Returns the topics to create. */
     private List<TopicSpec> addByName(
             MetadataResponseBuilder response, ClusterImage image, MetadataRequestData request, RequestContext call) {
-        boolean creates = request.allowAutoTopicCreation()
-                && config.autoCreateTopics()
-                && Boolean.parseBoolean(configs.nodeValue(image, AUTO_CREATE).strip());
         List<TopicSpec> missing = new ArrayList<>();
         for (String name : request.topics().stream()
                 .map(MetadataRequestTopic::name)
                 .distinct()
                 .toList()) {
             Optional<TopicImage> topic = image.topic(name);
+            Optional<TopicSpec> spec = topic.isEmpty() && request.allowAutoTopicCreation()
+                    ? AutoCreation.spec(metadata, name)
+                    : Optional.empty();
             if (!call.permits(ResourceType.TOPIC, name)) {
                 response.addDenied(name);
             } else if (topic.isPresent()) {
                 response.addTopic(topic.get());
             } else if (!Topic.isValid(name)) {
                 response.addMissing(name, Errors.INVALID_TOPIC_EXCEPTION);
-            } else if (!creates || isReserved(name) || missing.size() == MAX_CREATED_AT_ONCE) {
+            } else if (spec.isEmpty() || missing.size() == MAX_CREATED_AT_ONCE) {
                 response.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
             } else if (call.client().access().permits(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, name)) {
                 response.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
-                missing.add(new TopicSpec(name, -1, -1, Map.of(), Map.of()));
+                missing.add(spec.get());
             } else {
                 response.addDenied(name);
             }
         }
         return missing;
-    }
-
-    private static boolean isReserved(String name) {
-        return TopicNames.isInternal(name) || Topic.isInternal(name) || name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME);
     }
 
     /** Counts new partitions for the client's quota, and logs failures, which the response cannot carry. */

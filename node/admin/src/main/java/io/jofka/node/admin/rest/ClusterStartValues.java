@@ -29,6 +29,11 @@ public final class ClusterStartValues {
 
     /** How the given node resolves configurations; empty if it does not answer. Blocks. */
     Optional<EffectiveConfigs> of(int node) {
+        return of(platform, node);
+    }
+
+    /** See {@link #of(int)}. */
+    public static Optional<EffectiveConfigs> of(Platform platform, int node) {
         if (node == platform.nodeId()) {
             return Optional.of(platform.metadata().configs());
         }

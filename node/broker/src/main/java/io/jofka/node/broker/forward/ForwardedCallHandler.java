@@ -83,7 +83,8 @@ record ForwardedCallHandler(
                 transaction,
                 request.getStartsAtZero() ? FirstSequence.ZERO : FirstSequence.ANY_IF_FORGOTTEN,
                 Optional.empty(),
-                request.getDuplicateOnly());
+                request.getDuplicateOnly(),
+                false);
         return produce.produce(
                         partition(request.getPartition()),
                         ByteBuffer.wrap(request.getBatches().toByteArray()),

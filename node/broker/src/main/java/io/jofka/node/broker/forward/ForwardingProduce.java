@@ -70,7 +70,7 @@ final class ForwardingProduce implements ProduceService {
             if (isForLeaderOnly(options)) {
                 return CompletableFuture.completedFuture(FOR_LEADER_ONLY);
             }
-            if (full.contains(partition)) {
+            if (!options.retriesUntilTimeout() && full.contains(partition)) {
                 return CompletableFuture.completedFuture(
                         new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full."));
             }
@@ -106,7 +106,8 @@ final class ForwardingProduce implements ProduceService {
             ProduceOptions options,
             long deadlineNanos,
             SafeRetries<ProduceOutcome> retries) {
-        RetryTimes retryTimes = new RetryTimes(partition, deadlineNanos);
+        RetryTimes retryTimes = new RetryTimes(
+                partition, deadlineNanos, options.retriesUntilTimeout() ? options.timeoutMs() : LEADER_WAIT_MS);
         return new LeaderCall<>(
                         () -> {
                             retryTimes.begin();
@@ -122,12 +123,14 @@ final class ForwardingProduce implements ProduceService {
     private final class RetryTimes implements LeaderCall.Pacing<ProduceOutcome> {
         private final TopicPartition partition;
         private final long deadlineNanos;
+        private final int leaderWaitMs;
         private int leader = -1;
         private long leaderNanos;
         private long gapNanos;
         private boolean gap;
 
-        RetryTimes(TopicPartition partition, long deadlineNanos) {
+        RetryTimes(TopicPartition partition, long deadlineNanos, int leaderWaitMs) {
+            this.leaderWaitMs = leaderWaitMs;
             this.partition = partition;
             this.deadlineNanos = deadlineNanos;
         }
@@ -140,7 +143,7 @@ final class ForwardingProduce implements ProduceService {
             int current = leaders.of(partition);
             if (current != leader) {
                 leader = current;
-                leaderNanos = within(LEADER_WAIT_MS);
+                leaderNanos = within(leaderWaitMs);
             }
         }
 
@@ -197,7 +200,7 @@ final class ForwardingProduce implements ProduceService {
                                 && outcome instanceof ProduceOutcome.Rejected rejected
                                 && rejected.fault() == Fault.NOT_LEADER
                         ? AttemptResult.REJECTED
-                        : classifyAttempt(partition, outcome),
+                        : classifyAttempt(partition, outcome, options),
                 isIdempotent(batches),
                 ForwardingProduce::unknown);
     }
@@ -213,13 +216,14 @@ final class ForwardingProduce implements ProduceService {
                         .isPresent();
     }
 
-    private AttemptResult classifyAttempt(TopicPartition partition, ProduceOutcome outcome) {
+    private AttemptResult classifyAttempt(TopicPartition partition, ProduceOutcome outcome, ProduceOptions options) {
         return switch (outcome) {
             case ProduceOutcome.Appended _ -> AttemptResult.EXECUTED;
             case ProduceOutcome.Unknown _ -> AttemptResult.UNKNOWN;
             case ProduceOutcome.Rejected rejected ->
                 LeaderLookup.isTransient(rejected.fault())
                                 || rejected.fault() == Fault.NOT_ENOUGH_REPLICAS
+                                || (rejected.fault() == Fault.OVERLOADED && options.retriesUntilTimeout())
                                 || isGap(rejected)
                                 || (rejected.fault() == Fault.STORAGE_OFFLINE && leaders.canFailOver(partition))
                         ? AttemptResult.TRANSIENT

@@ -60,7 +60,7 @@ public final class NodeConfigKeys {
     private static List<ConfigKey> rows() {
         List<ConfigKey> rows = new ArrayList<>();
         rows.add(flag(AUTO_CREATE_TOPICS, "true")
-                .honoured("Whether a metadata request for a missing topic creates it."));
+                .honoured("Whether a Kafka client or a producer of the REST Proxy API creates a missing topic."));
         rows.add(
                 row(DEFAULT_REPLICATION_FACTOR, ValueType.INT, "3", new IntegerRange(1, Short.MAX_VALUE))
                         .honoured(

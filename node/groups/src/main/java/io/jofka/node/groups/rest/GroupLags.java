@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Computes the lag of groups: in records, from the offsets of all partitions, requested in parallel; in seconds, from
  * the age of the first unprocessed record. Thread-safe; blocks.
  */
-record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
+public record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
     /**
      * Maximum number of partitions whose lag in seconds is looked up per response, because each costs a read.
      * Partitions with the highest lag in records come first.
@@ -46,7 +46,12 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             long records,
             @Nullable String member) {}
 
-    GroupLag of(String group) {
+    public GroupLags(Platform platform, GroupCalls groups) {
+        this(platform, groups, new GroupOffsets(groups, new GroupViews(platform.images()), platform.images()));
+    }
+
+    /** Throws a problem if the group does not exist. Leaves out the topics that the caller may not describe. */
+    public GroupLag of(String group) {
         Map<TopicPartition, String> members = new HashMap<>();
         List<MemberDescription> described = groups.ask(new DescribeGroup(group)).members();
         for (MemberDescription member : described) {

@@ -7,6 +7,7 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.CompatibleApi;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.JsonBodies;
 import io.jofka.node.rest.data.DataAddress;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProxyCall {
     private static final int MAX_BODY_BYTES = 256 << 10;
     private static final int CHUNK_BYTES = 128 << 10;
-    private static final JsonBodies BODIES = new JsonBodies();
+    private static final JsonBodies BODIES = JsonBodies.convertingScalars();
 
     private final DataContext data;
     private final ServerRequest request;
@@ -44,7 +45,7 @@ public final class ProxyCall {
         this.request = request;
         this.response = response;
         this.address = address;
-        this.parameters = Parameters.of(request);
+        this.parameters = Parameters.lenient(request);
         this.mediaTypes = request.prologue().uriPath().rawPath().startsWith("/v3/")
                 ? CompatibleApi.PROXY_V3.mediaTypes()
                 : EmbeddedFormat.V2_TYPES;
@@ -67,9 +68,10 @@ public final class ProxyCall {
         return parameters;
     }
 
-    /** The media type of the body. Throws a problem if this version of the API does not have it. */
+    /** The media type of the body, whose charset has no effect: JSON is UTF-8. Throws a problem if this version of the API does not have it. */
     public String bodyType() {
-        return MediaTypes.ofBody(request.headers(), mediaTypes);
+        String type = MediaTypes.withoutParameters(request.headers());
+        return mediaTypes.contains(type) ? type : MediaTypes.ofBody(request.headers(), mediaTypes);
     }
 
     public <T extends Record> T body(Class<T> type) {
@@ -86,6 +88,15 @@ public final class ProxyCall {
             }
             String _ = bodyType();
             return Optional.of(BODIES.read(type, body.array(), body.length()));
+        } catch (ProblemException invalid) {
+            // errors of this API have no member for the place
+            Problem problem = invalid.problem();
+            throw problem.fault() == Fault.INVALID_BODY
+                            && !problem.errors().isEmpty()
+                            && !problem.errors().getFirst().pointer().isEmpty()
+                    ? new ProblemException(
+                            Fault.INVALID_BODY, problem.errors().getFirst().pointer() + ": " + problem.detail())
+                    : invalid;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.jofka.node.proxy.produce;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
@@ -128,6 +130,7 @@ final class JsonInput {
         return bytes[json.tokenStart()] == 'n' ? null : new Data(bytes, json.tokenStart(), json.tokenEnd());
     }
 
+    /** A number or a boolean is taken as its text. */
     @Nullable
     String text(String name) {
         Data data = data();
@@ -135,21 +138,26 @@ final class JsonInput {
             return null;
         }
         ByteBuffer text = data.text();
-        if (text == null) {
+        if (text == null && (bytes[data.from()] == '{' || bytes[data.from()] == '[')) {
             throw malformed("'" + name + "' must be a string.");
         }
-        return JsonText.string(text);
+        return text == null ? new String(bytes, data.from(), data.length(), UTF_8) : JsonText.string(text);
     }
 
-    /** A number from 0, which may be in quotes, or {@link #ABSENT}. */
+    /** A number from 0, which may be in quotes, or {@link #ABSENT} for null and an empty string. */
     int number(String name) {
         Data data = data();
-        if (data == null) {
+        if (data == null || (data.length() == 2 && bytes[data.from()] == '"')) {
             return ABSENT;
         }
         int quote = data.text() == null ? 0 : 1;
-        long number = JsonText.isWholeNumber(bytes, data.from() + quote, data.to() - quote)
-                ? JsonText.wholeNumber(bytes, data.from() + quote, data.to() - quote)
+        int to = data.to() - quote;
+        // languages with only one type of numbers write 1.0
+        if (quote == 0 && data.length() > 2 && bytes[to - 2] == '.' && bytes[to - 1] == '0') {
+            to -= 2;
+        }
+        long number = JsonText.isWholeNumber(bytes, data.from() + quote, to)
+                ? JsonText.wholeNumber(bytes, data.from() + quote, to)
                 : -1;
         if (number < 0 || number > Integer.MAX_VALUE) {
             throw malformed("'" + name + "' must be a whole number from 0 to " + Integer.MAX_VALUE + ".");

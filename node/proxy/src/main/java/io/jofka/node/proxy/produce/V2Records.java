@@ -98,12 +98,18 @@ final class V2Records implements RecordSource {
                 readRecords(in, () -> add(into));
             }
         } else if (!hasSchemas) {
-            throw ProxyError.INVALID_SCHEMA.of("The format " + format.v2Name() + " has no schemas. With '" + name
-                    + "', send a Content-Type such as " + EmbeddedFormat.AVRO.mediaType() + ".");
+            // some clients send these members with every format
+            var _ = in.data();
         } else if (name.endsWith("_id")) {
-            schemaIds.put(part, in.number(name));
+            int id = in.number(name);
+            if (id != JsonInput.ABSENT) {
+                schemaIds.put(part, id);
+            }
         } else {
-            schemaTexts.put(part, Objects.requireNonNull(in.text(name)));
+            String text = Objects.requireNonNull(in.text(name));
+            if (!text.isEmpty()) {
+                schemaTexts.put(part, text);
+            }
         }
     }
 

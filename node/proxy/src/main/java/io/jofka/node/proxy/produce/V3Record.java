@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.records.produce.RecordReader;
 import io.jofka.node.rest.data.schema.RecordPart;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -66,9 +67,12 @@ final class V3Record {
                 value == null ? null : DataEncoder.base64(ByteBuffer.wrap(value.getBytes(UTF_8)), "value of a header"));
     }
 
+    /** A number counts seconds. */
     private static long timestampMs(String text) {
         try {
-            long ms = Instant.parse(text).toEpochMilli();
+            long ms = text.matches("[0-9]{1,12}(\\.[0-9]{1,9})?")
+                    ? new BigDecimal(text).movePointRight(3).longValue()
+                    : Instant.parse(text).toEpochMilli();
             if (ms >= 0 && ms <= RecordReader.MAX_TIMESTAMP_MS) {
                 return ms;
             }

@@ -42,7 +42,7 @@ public record V2Metadata(Platform platform) {
     }
 
     /** The topics that the caller may describe. */
-    static List<TopicImage> visibleTopics(ClusterImage image) {
+    public static List<TopicImage> visibleTopics(ClusterImage image) {
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TOPIC);
         return image.topics().stream()
@@ -91,15 +91,20 @@ public record V2Metadata(Platform platform) {
     }
 
     private void offsets(ProxyCall call) {
+        PartitionOffsets offsets = currentOffsets(call);
+        call.out().ascii("{\"beginning_offset\":").number(offsets.logStartOffset());
+        call.out().ascii(",\"end_offset\":").number(offsets.highWatermark()).raw('}');
+        call.send();
+    }
+
+    /** Of the partition in the address. */
+    public PartitionOffsets currentOffsets(ProxyCall call) {
         TopicImage topic = find(call);
         TopicPartition partition = new TopicPartition(
                 topic.id(),
                 ProxyError.requirePartition(topic, call.address().partition()).partition());
         OffsetService service = platform.partitions().offsets();
         service.awaitAcknowledged(List.of(partition));
-        PartitionOffsets offsets = Lookups.getOrThrow(service.offsets(partition, -1));
-        call.out().ascii("{\"beginning_offset\":").number(offsets.logStartOffset());
-        call.out().ascii(",\"end_offset\":").number(offsets.highWatermark()).raw('}');
-        call.send();
+        return Lookups.getOrThrow(service.offsets(partition, -1));
     }
 }

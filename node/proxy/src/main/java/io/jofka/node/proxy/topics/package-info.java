@@ -1,4 +1,4 @@
-/** Brokers, topics and partitions in v2; the cluster and its topics in v3. */
+/** Brokers, topics and partitions in v2. */
 @NullMarked
 package io.jofka.node.proxy.topics;
 

@@ -25,16 +25,34 @@ public record BatchAppends(ProduceService log, DataMetrics metrics) {
 
     /** Returns the outcomes in the order of {@link BatchCollector#batches}. */
     List<ProduceOutcome> append(TopicTarget target, BatchCollector records, ProduceOptions options) {
-        List<CompletableFuture<ProduceOutcome>> waiting =
-                new ArrayList<>(records.batches().size());
-        for (PartitionBatchBuilder batches : records.batches()) {
-            waiting.add(start(target, batches, options));
-        }
+        List<CompletableFuture<ProduceOutcome>> waiting = startAll(target, records, options);
         List<ProduceOutcome> outcomes = new ArrayList<>(waiting.size());
         for (CompletableFuture<ProduceOutcome> outcome : waiting) {
             outcomes.add(await(outcome, options));
         }
         return outcomes;
+    }
+
+    /** Blocks if a partition has several appends: each starts when the one before it is stored, which keeps their order. */
+    List<CompletableFuture<ProduceOutcome>> startAll(
+            TopicTarget target, BatchCollector records, ProduceOptions options) {
+        List<CompletableFuture<ProduceOutcome>> started =
+                new ArrayList<>(records.batches().size());
+        for (PartitionBatchBuilder batches : records.batches()) {
+            ProduceOutcome before = batches.previous() < 0 ? null : await(started.get(batches.previous()), options);
+            if (batches.count() == 0) {
+                started.add(CompletableFuture.completedFuture(new ProduceOutcome.Unknown(Fault.INTERNAL, "no record")));
+            } else if (before == null || before instanceof ProduceOutcome.Appended) {
+                started.add(start(target, batches, options));
+            } else {
+                started.add(CompletableFuture.completedFuture(new ProduceOutcome.Rejected(
+                        before instanceof ProduceOutcome.Rejected rejected
+                                ? rejected.fault()
+                                : Fault.LEADER_NOT_AVAILABLE,
+                        "The record was not sent, because earlier records of its partition have failed.")));
+            }
+        }
+        return started;
     }
 
     CompletableFuture<ProduceOutcome> start(TopicTarget target, PartitionBatchBuilder batches, ProduceOptions options) {

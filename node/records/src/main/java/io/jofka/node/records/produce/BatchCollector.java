@@ -32,6 +32,7 @@ public final class BatchCollector {
     private int[] slotIndex = new int[4];
     private long[] slotTime = new long[4];
     private int size;
+    private boolean separatesBatches;
 
     /**
      * @param fixedPartition the only partition allowed, or -1
@@ -57,6 +58,11 @@ public final class BatchCollector {
         this.encoding = encoding;
     }
 
+    /** Gives every batch its own entry in {@link #batches}, and so its own outcome, since an append with a sequence number has one batch. */
+    void separateBatches() {
+        separatesBatches = true;
+    }
+
     boolean hasTypedValues() {
         return encoding.hasTypedValues();
     }
@@ -73,6 +79,9 @@ public final class BatchCollector {
         }
         long time = record.timestampMs < 0 ? nowMs : record.timestampMs;
         PartitionBatchBuilder into = batchesOf(partition);
+        if (separatesBatches && into.isFullFor(record)) {
+            into = openAfter(into);
+        }
         int index = into.count();
         if (!into.append(record, time)) {
             errors.add(
@@ -158,6 +167,16 @@ public final class BatchCollector {
         return last;
     }
 
+    private PartitionBatchBuilder openAfter(PartitionBatchBuilder full) {
+        PartitionBatchBuilder next = open(full.partition());
+        next.follow(full);
+        if (byPartition != null) {
+            byPartition.put(next.partition(), next);
+        }
+        last = next;
+        return next;
+    }
+
     private PartitionBatchBuilder open(int partition) {
         BatchBuilder builder = new BatchBuilder(target.codec(), -1);
         PartitionBatchBuilder opened =
@@ -197,7 +216,7 @@ public final class BatchCollector {
         return size;
     }
 
-    /** One entry per partition that received records. */
+    /** One entry per partition that received records, or more with {@link #separateBatches}. */
     public List<PartitionBatchBuilder> batches() {
         return batches;
     }

@@ -5,6 +5,7 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -20,11 +21,12 @@ public final class CompatibleProduce {
     private final BatchAppends appends;
     private final StreamProduce streams;
 
-    public CompatibleProduce(DataContext context, TopicTargets topics, ProduceService log, StickyPartitions sticky) {
+    public CompatibleProduce(
+            DataContext context, TopicTargets topics, ProduceService log, ProducerIds ids, StickyPartitions sticky) {
         this.context = context;
         this.topics = topics;
         this.sticky = sticky;
-        this.appends = new BatchAppends(log, context.metrics());
+        this.appends = new BatchAppends(new SequencedProduce(log, ids, context.clock()), context.metrics());
         this.streams = new StreamProduce(context, topics, sticky, appends);
     }
 
@@ -39,12 +41,13 @@ public final class CompatibleProduce {
     }
 
     /**
-     * A call that waits for all in-sync replicas. Throws a problem for headers whose promise it would not keep.
+     * A call that waits for all in-sync replicas, and retries without duplicates until its time is over. Throws a problem for headers whose promise it would not keep.
      *
      * @param partition -1 for the whole topic
      */
     public ProduceCall call(ServerRequest request, ServerResponse response, TopicTarget target, int partition) {
-        ProduceCall call = ProduceCall.of(context, request, response, target, partition, Parameters.NONE, true);
+        ProduceCall call = ProduceCall.of(context, request, response, target, partition, Parameters.NONE, true)
+                .retryingUntilTimeout();
         if (call.producer() != null
                 || request.headers().contains(IdempotentProduce.KEY)
                 || TransactionalProduce.isTransactional(call)) {

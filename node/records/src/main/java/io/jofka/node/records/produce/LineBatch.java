@@ -1,6 +1,5 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
@@ -77,14 +76,7 @@ final class LineBatch {
 
     void start(TopicTarget target, BatchAppends appends, ProduceOptions options) {
         CallerAccess.current().awaitQuota(QuotaKey.PRODUCER_BYTE_RATE);
-        for (PartitionBatchBuilder batches : records.batches()) {
-            if (batches.count() > 0) {
-                pendingAppends.add(appends.start(target, batches, options));
-            } else {
-                pendingAppends.add(
-                        CompletableFuture.completedFuture(new ProduceOutcome.Unknown(Fault.INTERNAL, "no record")));
-            }
-        }
+        pendingAppends.addAll(appends.startAll(target, records, options));
     }
 
     /** In the order of {@link BatchCollector#batches}. */

@@ -14,6 +14,7 @@ public final class PartitionBatchBuilder {
     private final List<ByteBuffer> closed = new ArrayList<>(0);
     private int count;
     private int closedBytes;
+    private int previous = -1;
 
     /** @param number index of the partition within the request, from 0 */
     PartitionBatchBuilder(int number, int partition, BatchBuilder open, int maxBatchBytes) {
@@ -36,10 +37,25 @@ public final class PartitionBatchBuilder {
         return count;
     }
 
+    /** The {@link #number} of the builder with the preceding records of this partition, or -1. */
+    int previous() {
+        return previous;
+    }
+
+    void follow(PartitionBatchBuilder full) {
+        previous = full.number;
+    }
+
+    /** Whether the record would begin another batch. */
+    boolean isFullFor(RecordFields record) {
+        return open.recordCount() > 0
+                && open.sizeBytes() + BatchBuilder.upperBound(record.key, record.value, record.headers())
+                        > maxBatchBytes;
+    }
+
     /** Adds the record. Returns false without adding it if it exceeds the topic's maximum batch size. */
     boolean append(RecordFields record, long timestampMs) {
-        long bound = BatchBuilder.upperBound(record.key, record.value, record.headers());
-        if (open.recordCount() > 0 && open.sizeBytes() + bound > maxBatchBytes) {
+        if (isFullFor(record)) {
             close();
         }
         open.append(timestampMs, record.key, record.value, record.headers());

@@ -86,12 +86,21 @@ public record ProduceCall(
         return new ProduceCall(request, response, current, partition, options, producer, trace, encoding);
     }
 
+    ProduceCall retryingUntilTimeout() {
+        return new ProduceCall(
+                request, response, target, partition, options.retryingUntilTimeout(), producer, trace, encoding);
+    }
+
     ProduceCall withEncoding(RequestEncoding other) {
         return new ProduceCall(request, response, target, partition, options, producer, trace, other);
     }
 
     /** See {@link BatchCollector}. */
     BatchCollector collector(PartitionChooser placement, boolean oneBatch, long nowMs, RecordEncoding records) {
-        return new BatchCollector(target, partition, placement, oneBatch, nowMs, trace, records);
+        BatchCollector collector = new BatchCollector(target, partition, placement, oneBatch, nowMs, trace, records);
+        if (options.retriesUntilTimeout()) {
+            collector.separateBatches();
+        }
+        return collector;
     }
 }

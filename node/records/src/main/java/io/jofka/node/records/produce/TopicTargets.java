@@ -43,7 +43,7 @@ public final class TopicTargets {
         this.defaults = resolve(images.current());
     }
 
-    /** Responds with 404 if the topic does not exist; the REST API never creates topics on write. */
+    /** Responds with 404 if the topic does not exist. */
     public TopicTarget find(String name) {
         TopicImage topic = TopicLookup.find(images, name);
         if (topic.internal()) {

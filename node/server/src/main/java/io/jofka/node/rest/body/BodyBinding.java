@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +24,15 @@ final class BodyBinding {
 
     private final List<Problem.Pointer> faults = new ArrayList<>(0);
 
+    private final boolean convertsScalars;
+
+    private BodyBinding(boolean convertsScalars) {
+        this.convertsScalars = convertsScalars;
+    }
+
     /** Throws one problem for all faults found. */
-    static <T extends Record> T bind(@Nullable Object value, Class<T> type) {
-        BodyBinding binding = new BodyBinding();
+    static <T extends Record> T bind(@Nullable Object value, Class<T> type, boolean convertsScalars) {
+        BodyBinding binding = new BodyBinding(convertsScalars);
         Object bound = binding.record("", value, type);
         if (bound == null || !binding.faults.isEmpty()) {
             throw new ProblemException(
@@ -57,7 +64,7 @@ final class BodyBinding {
                         pointer,
                         "Unknown field '" + Parameters.abbreviate((String) name) + "'; valid fields are "
                                 + String.join(", ", shape.fields().keySet()) + ".");
-            } else if (member != null) {
+            } else if (member != null && !isUnset(member, known)) {
                 Object bound = value(pointer, member, known.type());
                 if (bound != null) {
                     values.put(known.name(), bound);
@@ -74,7 +81,8 @@ final class BodyBinding {
         return shape.create(values);
     }
 
-    private @Nullable Object value(String at, Object value, Type type) {
+    private @Nullable Object value(String at, Object sent, Type type) {
+        Object value = convertsScalars ? converted(sent, type) : sent;
         if (type instanceof ParameterizedType generic && generic.getRawType() == List.class) {
             return list(at, value, generic.getActualTypeArguments()[0]);
         }
@@ -110,6 +118,32 @@ final class BodyBinding {
             return record(at, value, record);
         }
         throw new IllegalStateException("a body cannot have a member of type " + type);
+    }
+
+    /** Clients write an optional number or boolean that they have not set as an empty string. */
+    private boolean isUnset(Object value, RecordShape.Member member) {
+        return convertsScalars
+                && value.equals("")
+                && (member.type() == Integer.class || member.type() == Boolean.class);
+    }
+
+    /** Converts between strings, numbers and booleans. What has no such meaning stays as it is. */
+    private static Object converted(Object value, Type type) {
+        if (value instanceof Map<?, ?> || value instanceof List<?> || type == Object.class) {
+            return value;
+        }
+        String text = value.toString();
+        if (type == String.class) {
+            return text;
+        }
+        if (type == Boolean.class || type == boolean.class) {
+            return switch (text.strip().toLowerCase(Locale.ROOT)) {
+                case "true", "1" -> true;
+                case "false", "0" -> false;
+                default -> value;
+            };
+        }
+        return text.strip().matches("[+-]?[0-9]{1,19}") ? new BigDecimal(text.strip()) : value;
     }
 
     private @Nullable Object expect(String at, Object value, boolean fits, String what) {

@@ -16,12 +16,23 @@ public final class JsonBodies {
     private static final int MAX_NUMBER_LENGTH = 64;
 
     private final JsonTreeReader.Options options;
+    private final boolean convertsScalars;
 
     public JsonBodies() {
         this(MAX_DEPTH);
     }
 
     public JsonBodies(int maxDepth) {
+        this(maxDepth, false);
+    }
+
+    /** Also accepts numbers and booleans in quotes, and in place of strings. */
+    public static JsonBodies convertingScalars() {
+        return new JsonBodies(MAX_DEPTH, true);
+    }
+
+    private JsonBodies(int maxDepth, boolean convertsScalars) {
+        this.convertsScalars = convertsScalars;
         this.options = new JsonTreeReader.Options(maxDepth, true, JsonBodies::number);
     }
 
@@ -36,7 +47,7 @@ public final class JsonBodies {
                     Fault.MALFORMED_REQUEST, "The request has no body, but the operation requires one.");
         }
         try {
-            return BodyBinding.bind(new JsonTreeReader(bytes, start, length, options).read(), type);
+            return BodyBinding.bind(new JsonTreeReader(bytes, start, length, options).read(), type, convertsScalars);
         } catch (JsonFault e) {
             String before = new String(bytes, start, e.position(), StandardCharsets.UTF_8);
             long line = 1 + before.chars().filter(c -> c == '\n').count();

@@ -1,4 +1,4 @@
-package io.jofka.node.proxy.topics;
+package io.jofka.node.proxy.v3;
 
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.rest.Parameters;
@@ -58,7 +58,7 @@ record NewTopicBody(
         }
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         byPartition.forEach((partition, nodes) -> {
-            if (!(nodes instanceof List<?> ids) || !ids.stream().allMatch(Number.class::isInstance)) {
+            if (!(nodes instanceof List<?> ids) || ids.contains(null)) {
                 throw invalidAssignment();
             }
             replicas.put(
