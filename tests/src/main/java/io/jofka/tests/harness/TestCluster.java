@@ -39,7 +39,7 @@ public final class TestCluster implements AutoCloseable {
     /** Empty unless the writes of the nodes are recorded. */
     private final Map<Integer, NodeDisk> disks = new TreeMap<>();
 
-    private final TestCalendar calendar = new TestCalendar();
+    private TestCalendar calendar = new TestCalendar();
     private boolean isEmbedded;
 
     private final @Nullable Links links;
@@ -213,6 +213,11 @@ public final class TestCluster implements AutoCloseable {
     /** The date of the embedded nodes. */
     public TestCalendar calendar() {
         return calendar;
+    }
+
+    /** Gives the nodes that start from now on the date of another cluster. */
+    public void shareCalendar(TestCalendar shared) {
+        calendar = shared;
     }
 
     /** Stops a node and starts it with another build. */

@@ -136,7 +136,7 @@ public final class PlanSearch {
     private static Path write(String name, String extension, String text) {
         Path folder = Folders.target().resolve("plans");
         Folders.make(folder);
-        Path file = folder.resolve(name.replaceAll("^-D|\\.plan", "").replaceAll("[=/]", "-") + extension);
+        Path file = folder.resolve(name.replaceAll("^-D|\\.plan", "").replaceAll("[=/]| -D", "-") + extension);
         try {
             return Folders.root().relativize(Files.writeString(file, text));
         } catch (IOException e) {

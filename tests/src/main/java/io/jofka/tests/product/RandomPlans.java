@@ -1,5 +1,6 @@
 package io.jofka.tests.product;
 
+import java.util.function.UnaryOperator;
 import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.plan.Plan;
@@ -17,15 +18,27 @@ public final class RandomPlans {
     private RandomPlans() {}
 
     public static Plan of(long seed) {
+return of(seed, UnaryOperator.identity());
+}
+
+/** The same with one site or two, whichever the seed would choose. */
+public static Plan of(long seed, int sites) {
+return of(seed, cluster -> cluster.with("sites", Integer.toString(sites)));
+}
+
+private static Plan of(long seed, UnaryOperator<Step> change) {
         SplittableRandom random = new SplittableRandom(seed);
-        Step cluster = Step.random(Plan.CLUSTER, Plan.CLUSTER_PARAMETERS, random);
+        Step cluster = change.apply(Step.random(Plan.CLUSTER, Plan.CLUSTER_PARAMETERS, random));
         boolean hasFaults = random.nextInt(3) > 0;
         List<Action> choices = new ArrayList<>();
         for (Action action : Actions.all()) {
-            if (action.kind() == Action.Kind.BASIC
-                    || (action.kind() == Action.Kind.FAULT
-                            ? hasFaults && random.nextInt(3) > 0
-                            : random.nextBoolean())) {
+            boolean isChosen = switch (action.kind()) {
+case BASIC -> true;
+case OPTIONAL, MAINTENANCE -> random.nextBoolean();
+case FAULT -> hasFaults && random.nextInt(3) > 0;
+case SITES -> cluster.is("sites", "2") && (action.verb().equals("link") || random.nextInt(4) > 0);
+};
+if (isChosen) {
                 choices.addAll(Collections.nCopies(action.weight(), action));
             }
         }

@@ -80,7 +80,10 @@ final class UserViews {
         if (world.model().topics().stream().anyMatch(TopicFacts::isBeingCleaned)) {
             causes.add("cleanup");
         }
-        if (world.site().members().size() > 1) {
+        if (world.hasTwoSites()) {
+causes.add("sites");
+}
+if (world.site().members().size() > 1) {
             causes.add("cluster");
         }
         if (world.calendar().millis() - System.currentTimeMillis()

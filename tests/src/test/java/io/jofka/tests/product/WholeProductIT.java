@@ -12,7 +12,6 @@ import io.jofka.tests.product.plan.Plan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
@@ -58,6 +57,13 @@ class WholeProductIT {
     }
 
     private void addRandom(long first, int count) {
-        LongStream.range(first, first + count).forEach(seed -> plans.put("-Dseed=" + seed, RandomPlans.of(seed)));
+        int sites = PlanSearch.number("sites", 0, 0);
+for (long seed = first; seed < first + count; seed++) {
+if (sites == 0) {
+plans.put("-Dseed=" + seed, RandomPlans.of(seed));
+} else {
+plans.put("-Dseed=" + seed + " -Dsites=" + sites, RandomPlans.of(seed, sites));
+}
+}
     }
 }

@@ -24,8 +24,10 @@ public abstract class Action {
         /** Half of them. It must change nothing that users see. */
         MAINTENANCE,
         /** Most of those with faults. Once healed, it must have changed nothing that users see. */
-        FAULT
-    }
+        FAULT,
+/** Most of those with two sites. */
+SITES
+}
 
     private final Kind kind;
     private final int weight;

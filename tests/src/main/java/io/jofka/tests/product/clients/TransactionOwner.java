@@ -77,7 +77,12 @@ public final class TransactionOwner implements AutoCloseable {
         finish(Certainty.IMPOSSIBLE);
     }
 
-    private void finish(Certainty isCommitted) {
+    /** Its site is lost, and the other one aborts the running transaction. */
+public void abandon() {
+finish(Certainty.IMPOSSIBLE);
+}
+
+private void finish(Certainty isCommitted) {
         if (running != null) {
             running.end(isCommitted, world.calendar().millis());
             running = null;

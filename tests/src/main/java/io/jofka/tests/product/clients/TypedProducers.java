@@ -57,9 +57,7 @@ public final class TypedProducers {
             return;
         }
         for (String part : List.of("key", "value")) {
-            world.api()
-                    .change(Request.put("//config/" + TOPIC + "-" + part, Map.of("compatibility", "NONE")))
-                    .orFail();
+            allowAllChanges(part);
             register(part);
         }
         Map<String, Object> configs = Map.of(
@@ -79,7 +77,17 @@ public final class TypedProducers {
         firstBackup = world.model().backups().size();
     }
 
-    public void delete() {
+    private void allowAllChanges(String part) {
+world.api().change(Request.put("//config/" + TOPIC + "-" + part, Map.of("compatibility", "NONE"))).orFail();
+}
+
+/** Continues at a site without backups, from which a migration may have held back the compatibility levels. */
+public void switchSites() {
+firstBackup = Math.min(firstBackup, 0);
+List.of("key", "value").forEach(this::allowAllChanges);
+}
+
+public void delete() {
         world.api()
                 .change(Request.delete("/topics/" + TOPIC))
                 .expectOnce(firstBackup >= 0, "unknown-topic-or-partition");

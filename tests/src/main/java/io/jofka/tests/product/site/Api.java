@@ -58,7 +58,7 @@ public final class Api {
         List<Integer> nodes = site.reachableNodes();
         int node = nodes.get(calls++ % nodes.size());
         Response response = site.await(request.toString(), () -> sendTo(node, request));
-        transcript.add("  node " + node + ": " + response);
+        transcript.add("  " + site.name() + " site, node " + node + ": " + response);
         return response;
     }
 

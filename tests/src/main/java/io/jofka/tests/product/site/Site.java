@@ -49,7 +49,8 @@ public final class Site implements AutoCloseable {
 
     private final Path scratch = Folders.temporary("site");
     private final StoreFolder store = new StoreFolder(scratch);
-    private final Transcript transcript;
+    private final String name;
+private final Transcript transcript;
     private final TestCluster cluster;
     private final Api api;
     private final String peersOfFirst;
@@ -66,7 +67,8 @@ public final class Site implements AutoCloseable {
      *
      * @param deadline for anything that must happen once there are no faults
      */
-    public Site(int nodes, String durability, Duration deadline, Transcript transcript) {
+    public Site(String name, int nodes, String durability, Duration deadline, Transcript transcript) {
+this.name = name;
         this.deadline = deadline;
         this.transcript = transcript;
         isFlushed = durability.equals("forced");
@@ -77,7 +79,7 @@ public final class Site implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        cluster = TestCluster.crashableUnstarted("plan", 3, options -> SiteSettings.apply(options, users, durability));
+        cluster = TestCluster.crashableUnstarted(name, 3, options -> SiteSettings.apply(options, users, durability));
         for (int node : cluster.ids()) {
             store.mount(node);
             cluster.reconfigure(
@@ -96,7 +98,33 @@ public final class Site implements AutoCloseable {
         settle();
     }
 
-    public Api api() {
+    /** Also the id of its cluster, and the name of a link that follows it. */
+public String name() {
+return name;
+}
+
+/** Writes the file with which a link of this site connects to the other one. */
+void connectTo(Site source) {
+String settings = """
+                bootstrap.servers=%s
+                security.protocol=SASL_PLAINTEXT
+                sasl.mechanism=SCRAM-SHA-256
+                sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";
+                request.timeout.ms=3000
+                retry.backoff.max.ms=200
+                reconnect.backoff.max.ms=200
+                schema.registry.url=%s
+                basic.auth.user.info=%2$s:%3$s
+                """.formatted(source.cluster.bootstrap(), ADMIN, PASSWORD, source.restUri(1));
+Folders.make(folder("links"));
+try {
+Files.writeString(folder("links").resolve(source.name + ".properties"), settings);
+} catch (IOException e) {
+throw new UncheckedIOException(e);
+}
+}
+
+public Api api() {
         return api;
     }
 
@@ -232,7 +260,7 @@ public final class Site implements AutoCloseable {
         if (!hasFaults()) {
             return;
         }
-        transcript.add("  all faults end");
+        transcript.add("  all faults of the " + name + " site end");
         forEach("the end", List.copyOf(down), cluster::awaitEnd);
         repairs.forEach(Runnable::run);
         repairs.clear();

@@ -14,7 +14,8 @@ final class SiteSettings {
         jofka.controller.balance-interval=2s
         jofka.groups.expiry-interval=300ms
         jofka.groups.partitions=2
-        jofka.log.checkpoint-interval=1s
+        jofka.links.sync-interval=200ms
+            jofka.log.checkpoint-interval=1s
         jofka.log.compaction-interval=100ms
         jofka.log.journal-size=4MiB
         jofka.log.retention-interval=100ms
@@ -32,7 +33,8 @@ final class SiteSettings {
 
     static NodeOptions apply(NodeOptions options, Path users, String durability) {
         NodeOptions all = options.withProperty("jofka.security.bootstrap-file", users.toString())
-                .withProperty("log.durability", durability);
+                .withProperty("jofka.links.dir", users.resolveSibling("links").toString())
+.withProperty("log.durability", durability);
         for (String line : SETTINGS.lines().toList()) {
             String[] pair = line.split("=", 2);
             all = all.withProperty(pair[0], pair[1]);

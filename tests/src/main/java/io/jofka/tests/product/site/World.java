@@ -1,5 +1,6 @@
 package io.jofka.tests.product.site;
 
+import java.util.Set;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.TestCalendar;
 import io.jofka.tests.product.model.Model;
@@ -11,19 +12,58 @@ import java.util.function.Supplier;
 
 /** Everything that the actions of one run share. For one thread. */
 public final class World implements AutoCloseable {
-    private final Site site;
+    private final List<Site> sites;
     private final Model model;
     private final Map<String, Object> clients = new LinkedHashMap<>();
-    private int ids;
+    private Site site;
+private int ids;
 
-    public World(Site site) {
-        this.site = site;
+    /** The clients begin at the first of one or two sites. */
+public World(List<Site> sites) {
+this.sites = List.copyOf(sites);
+this.site = sites.getFirst();
+if (hasTwoSites()) {
+other().cluster().shareCalendar(calendar());
+other().connectTo(site);
+site.connectTo(other());
+}
         this.model = new Model(calendar());
     }
 
-    public Site site() {
+    /** The site that clients and actions use now. */
+public Site site() {
         return site;
     }
+
+public List<Site> sites() {
+return sites;
+}
+
+public boolean hasTwoSites() {
+return sites.size() == 2;
+}
+
+public Site other() {
+return sites.get(1 - sites.indexOf(site));
+}
+
+/** Runs clients or actions at the given site. */
+public void at(Site visited, Runnable visit) {
+Site home = site;
+site = visited;
+try {
+visit.run();
+} finally {
+site = home;
+}
+}
+
+/** From now on, clients and actions use the other site. Only the clients of these types live on. */
+public void switchSites(Set<Class<?>> surviving) {
+Background.forEach(clients(AutoCloseable.class).stream().filter(client -> !surviving.contains(client.getClass())).toList(), AutoCloseable::close);
+clients.values().removeIf(client -> !surviving.contains(client.getClass()));
+site = other();
+}
 
     public Api api() {
         return site.api();
@@ -64,7 +104,8 @@ public final class World implements AutoCloseable {
 
     @Override
     public void close() {
-        try (site) {
+        Site first = site;
+try (first; Site _ = hasTwoSites() ? other() : null) {
             Background.forEach(clients(AutoCloseable.class), AutoCloseable::close);
         }
     }
