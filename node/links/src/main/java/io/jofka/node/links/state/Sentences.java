@@ -23,6 +23,4 @@ public final class Sentences {
     public static String withFullStop(String text) {
         return text.endsWith(".") ? text : text + ".";
     }
-
-    
 }

@@ -32,7 +32,8 @@ record AclSync(LinkContext context, String link) {
         Report report = new Report();
         List<TopicCopy> copies = LinkRows.copies(image, link.getName());
         if (!plan.steps().isEmpty() && mayHaveLostItsData(copies)) {
-            return report.add("acl-source-lost"); }
+            return report.add("acl-source-lost");
+        }
         report.findings().addAll(plan.findings());
         plan.steps()
                 .forEach((step, acls) -> acls.forEach(

@@ -1,10 +1,10 @@
 package io.jofka.node.links.sync;
 
-import io.jofka.node.links.kafka.SourcePartition;
 import com.google.common.collect.Lists;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.groups.copy.OffsetPlan;
+import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.state.LinkRows;
@@ -120,8 +120,8 @@ record CopyReset(LinkContext context, LinkRow link, SourceView source) {
         delete(topics);
         Report report = new Report();
         report.change(
-                "Delete these topics, and copy them again: %s.",
-                topics.stream().map(TopicImage::name)); return report.add("not-compared", open);
+                "Delete these topics, and copy them again: %s.", topics.stream().map(TopicImage::name));
+        return report.add("not-compared", open);
     }
 
     private List<SourcePartition> uncompared(NodeReports reports) {

@@ -65,7 +65,7 @@ record GroupSync(
         GroupOwners owners = GroupOwners.read(context, link.getName());
         Report report = new Report();
         List<String> kept = new ArrayList<>();
-        
+
         Set<String> groups = moves
                 ? atSource.keySet()
                 : Sets.filter(Sets.union(atSource.keySet(), owners.listed().keySet()), selection(link)::test);
@@ -82,7 +82,9 @@ record GroupSync(
                 List<TopicPartition> deleted = confirmed(owners, group, plan.obsolete());
                 report.findings().addAll(plan.findings());
                 if (!deleted.isEmpty() || !plan.commits().isEmpty()) {
-                    report.changes().add("Set " + plan.commits().size() + " and delete " + deleted.size() + " offsets of group " + group + ".");
+                    report.changes()
+                            .add("Set " + plan.commits().size() + " and delete " + deleted.size() + " offsets of group "
+                                    + group + ".");
                 }
                 if (!offsets.isEmpty() && (moves ? !here.own().isEmpty() : owner.isPresent())) {
                     kept.add(group);
@@ -95,7 +97,8 @@ record GroupSync(
                 report.add("offsets-failed", group, String.valueOf(e.getMessage()));
             }
         }
-        return report.add("groups-moved", kept); }
+        return report.add("groups-moved", kept);
+    }
 
     private OffsetPlan plan(
             GroupOwners owners,
@@ -153,7 +156,11 @@ record GroupSync(
                         topic -> !topic.getValue()
                                 .equals(promoted.getChecksumsMap().get(topic.getKey())))
                 .keySet();
-        return changed.isEmpty() ? List.of() : new Report().add("promoted-group-commits", group, Sentences.list(changed)).findings();
+        return changed.isEmpty()
+                ? List.of()
+                : new Report()
+                        .add("promoted-group-commits", group, Sentences.list(changed))
+                        .findings();
     }
 
     /** A group is also missing from a list if it is hidden or has no coordinator, so the source must confirm it, and still have the same topic. */

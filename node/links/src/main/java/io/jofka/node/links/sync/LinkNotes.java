@@ -71,7 +71,8 @@ record LinkNotes(LinkContext context, LinkRow link) {
 
     private void passwords(List<String> users, Report notes) {
         Set<String> here = context.image().users().names();
-        List<String> missing = users.stream().filter(user -> !here.contains(user)).sorted().toList();
+        List<String> missing =
+                users.stream().filter(user -> !here.contains(user)).sorted().toList();
         notes.add("password-missing", missing.isEmpty() ? List.of() : List.of(Sentences.list(missing, MAX_USERS)));
     }
 
@@ -107,8 +108,7 @@ record LinkNotes(LinkContext context, LinkRow link) {
                 shortLived.add(topic.name());
             }
         }
-        ignored.forEach((setting, names) ->
-                notes.add("topic-setting-not-copied", setting, Sentences.list(names)));
+        ignored.forEach((setting, names) -> notes.add("topic-setting-not-copied", setting, Sentences.list(names)));
         notes.add("short-delete-retention", shortLived);
     }
 

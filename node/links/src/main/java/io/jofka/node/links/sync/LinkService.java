@@ -84,10 +84,11 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         Report report = new LinkNotes(context, link).of(admin, plan.planned());
         report.change("Delete these links, which have no copies left: %s.", replaced.stream());
         report.change(
-                "Create these topics as copies: %s.",
-                plan.created().stream().map(SourceTopic::name));
+                "Create these topics as copies: %s.", plan.created().stream().map(SourceTopic::name));
         String again = discards ? ", and copy them again if they have records that the source lacks" : "";
-        report.change("Make these topics read-only copies" + again + ": %s.", plan.adopted().keySet().stream().map(SourceTopic::name));
+        report.change(
+                "Make these topics read-only copies" + again + ": %s.",
+                plan.adopted().keySet().stream().map(SourceTopic::name));
         if (link.getAcls()) {
             report.add(AclSync.run(context, link, admin.acls(), true));
         }

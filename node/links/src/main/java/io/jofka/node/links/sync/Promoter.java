@@ -1,13 +1,8 @@
 package io.jofka.node.links.sync;
 
-import java.util.stream.Collectors;
-import io.jofka.api.model.Finding;
-import java.time.Instant;
 import com.google.common.collect.Maps;
-import io.jofka.node.links.proto.ProgressRow;
-import io.jofka.node.links.state.Sentences;
-import java.util.TreeMap;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.LinkedTopic;
 import io.jofka.api.model.Promotion;
 import io.jofka.node.broker.PartitionOffsets;
@@ -16,9 +11,11 @@ import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Report;
+import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
@@ -26,15 +23,18 @@ import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * One promotion. A single change of the metadata makes all its topics writable, so it happens completely or not at all, whichever node
@@ -68,14 +68,13 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         }
     }
 
-    /** As of the last round. */ List<String> skipped() {
+    /** As of the last round. */
+    List<String> skipped() {
         return new LinkViews(context, link)
                 .skipped().keySet().stream()
                         .filter(name -> Wildcards.matches(patterns, name))
                         .toList();
     }
-
-    
 
     /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
     Promotion planned(boolean dryRun, int waitMs) {
@@ -145,7 +144,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
 
     private Report awaitRound(Optional<Announcement> announcement) {
         announcement.ifPresent(Announcement::renew);
-        return new Report().addIf(announcement.isPresent() && reports.get().mayBeCommitting(link.getName()), "round-running"); }
+        return new Report()
+                .addIf(announcement.isPresent() && reports.get().mayBeCommitting(link.getName()), "round-running");
+    }
 
     /** An application whose results are promoted may read other copies, and would write its last results again if its offsets were a round old. */
     private Report copyRemainingOffsets(SourceAdmin source, PromotionCheck check, boolean dryRun) {
@@ -207,15 +208,21 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 report.add("stopped-copy-promoted", copy.name(), copy.stopReason());
             }
         }
-        byTime.forEach((ms, names) -> report.add(ms == 0 ? "never-complete" : "records-missing", Sentences.list(names), Instant.ofEpochMilli(ms).toString()));
+        byTime.forEach((ms, names) -> report.add(
+                ms == 0 ? "never-complete" : "records-missing",
+                Sentences.list(names),
+                Instant.ofEpochMilli(ms).toString()));
         var open = Maps.filterValues(local, one -> one.lastStableOffset() < one.highWatermark()).entrySet().stream();
-        report.add("transactions-aborted", open.map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")"));
+        report.add(
+                "transactions-aborted",
+                open.map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")"));
         String time = "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
         return report.add("offsets-older", "", progress.getOffsetsMs() == 0 ? "were copied last" : time);
     }
 
     private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
-        boolean isLast = copies.size() == LinkRows.copies(context.image(), link.getName()).size();
+        boolean isLast = copies.size()
+                == LinkRows.copies(context.image(), link.getName()).size();
         report.change("Make these topics writable: %s.", copies.stream().map(TopicCopy::name));
         report.addIf(isRehearsal, "rehearsal").addIf(isLast && !isRehearsal, "link-finished");
         report.addIf(!isLast && !isRehearsal && link.getAcls() && !link.getIsStandby(), "acls-held-back");
@@ -256,13 +263,14 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                                 .build());
             }
         });
-        report.add("leaders-pending",
-                awaitLeaders(copies));
+        report.add("leaders-pending", awaitLeaders(copies));
     }
 
-    private static void addEnds(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local, LinkedTopicRow.Builder row) {
+    private static void addEnds(
+            TopicCopy copy, Map<SourcePartition, PartitionOffsets> local, LinkedTopicRow.Builder row) {
         for (int number = 0; number < copy.topic().partitions().size(); number++) {
-            PartitionOffsets at = local.getOrDefault(new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN);
+            PartitionOffsets at =
+                    local.getOrDefault(new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN);
             row.addPromotedEnds(Math.max(0, at.highWatermark()));
             if (at.lastStableOffset() < at.highWatermark()) {
                 row.putAbortedFrom(number, at.lastStableOffset());
@@ -288,7 +296,9 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         Map<String, LinkedTopic> views = new LinkViews(context, link).storedTopics();
         views.keySet().retainAll(copies.stream().map(TopicCopy::name).collect(Collectors.toSet()));
         List<Finding> findings = report.findings().stream().distinct().toList();
-        return new Promotion(List.copyOf(views.values()), report.errors(), report.notes(), report.firstChanges(), findings); }
+        return new Promotion(
+                List.copyOf(views.values()), report.errors(), report.notes(), report.firstChanges(), findings);
+    }
 
     /** Returns false if the time is up. */
     private boolean pause(long deadlineNanos) {

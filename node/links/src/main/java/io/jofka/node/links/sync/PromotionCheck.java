@@ -31,8 +31,6 @@ record PromotionCheck(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Report report) {
 
-    
-
     static PromotionCheck run(
             LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin, NodeReports reports) {
         SourceView source = SourceView.read(context, link, admin);
@@ -48,7 +46,8 @@ record PromotionCheck(
                 .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
                 .limit(Sentences.MAX_ITEMS)
                 .forEach(topic -> check.report.add("topic-skipped", topic.getKey(), topic.getValue()));
-        check.report.add("topics-not-copied",
+        check.report.add(
+                "topics-not-copied",
                 plan.planned().stream().map(SourceTopic::name).filter(name -> Wildcards.matches(patterns, name)));
         check.topics(new TopicSync(context, link, source), context.image());
         check.partitions(admin.ends(check.sourceTopics(), true), reports);
@@ -68,10 +67,13 @@ record PromotionCheck(
             Set<String> topics,
             Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
             Report report) {
-        report.add("source-has-members",
+        report.add(
+                "source-has-members",
                 groups.stream()
                         .filter(group -> group.hasMembers() && offsets.containsKey(group.name()))
-                        .map(SourceAdmin.Group::name)); report.addIf(!report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true))), "source-commits");
+                        .map(SourceAdmin.Group::name));
+        report.addIf(
+                !report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true))), "source-commits");
     }
 
     static Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> within(
@@ -99,8 +101,7 @@ record PromotionCheck(
                 different.add(copy.name());
             }
         }
-        report.add("settings-behind",
-                different);
+        report.add("settings-behind", different);
     }
 
     private void partitions(Map<SourcePartition, Long> stableEnds, NodeReports reports) {
@@ -120,16 +121,11 @@ record PromotionCheck(
                 open.add(partition);
             }
         }
-        report.add("no-leader",
-                silent);
-        report.add("ends-differ",
-                unequal);
-        report.add("open-transaction",
-                open);
+        report.add("no-leader", silent);
+        report.add("ends-differ", unequal);
+        report.add("open-transaction", open);
         if (!report.hasErrors()) {
-            report.add("not-compared",
-                    copies.stream()
-                            .flatMap(copy -> reports.uncompared(copy).stream()));
+            report.add("not-compared", copies.stream().flatMap(copy -> reports.uncompared(copy).stream()));
         }
     }
 

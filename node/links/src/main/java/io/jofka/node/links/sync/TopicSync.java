@@ -74,7 +74,10 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                     created.put(topics.get(i), ok.value().id());
                 case Outcome.Rejected<CreatedTopic> no when no.fault() == Fault.TOPIC_ALREADY_EXISTS -> {}
                 case Outcome.Rejected<CreatedTopic> no ->
-                    errors.add("topic-failed", topics.get(i).name(), Sentences.withFullStop("created here: " + no.detail()));
+                    errors.add(
+                            "topic-failed",
+                            topics.get(i).name(),
+                            Sentences.withFullStop("created here: " + no.detail()));
             }
         }
         return created;
@@ -201,8 +204,6 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             errors.add("topic-failed", copy.name(), Sentences.withFullStop("changed here: " + no.detail()));
         }
     }
-
-    
 
     CopiedConfigs configs(SourceTopic topic) {
         return CopiedConfigs.of(
