@@ -1,11 +1,11 @@
 package io.jofka.tests.product;
 
 import io.jofka.tests.harness.Background;
-import io.jofka.tests.product.clients.MovingApplication;
-import io.jofka.tests.product.clients.NumberedProducers;
 import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.clients.BackgroundLoad;
+import io.jofka.tests.product.clients.MovingApplication;
+import io.jofka.tests.product.clients.NumberedProducers;
 import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TypedProducers;
 import io.jofka.tests.product.model.TopicFacts;
@@ -42,8 +42,12 @@ public final class PlanRun {
     private Optional<Failure> run(Duration deadline) {
         Step cluster = plan.cluster();
         try (ErrorLog errors = new ErrorLog();
-                World world = new World(Stream.of("first", "second").limit(cluster.number("sites")).map(name -> new Site(name, cluster.number("nodes"), cluster.text("durability"), deadline, transcript)).toList())) {
-Background.forEach(world.sites(), Site::start);
+                World world = new World(Stream.of("first", "second")
+                        .limit(cluster.number("sites"))
+                        .map(name -> new Site(
+                                name, cluster.number("nodes"), cluster.text("durability"), deadline, transcript))
+                        .toList())) {
+            Background.forEach(world.sites(), Site::start);
             if (cluster.is("load", "yes")) {
                 world.client(BackgroundLoad.class, "", () -> new BackgroundLoad(world));
             }
@@ -82,7 +86,7 @@ Background.forEach(world.sites(), Site::start);
                 .keySet()
                 .forEach(queue -> lines.addAll(List.of("work queue=" + queue, "look-up-jobs queue=" + queue)));
         lines.add("schedule do=check");
-lines.add("catch-up");
+        lines.add("catch-up");
         lines.forEach(line -> take(world, Actions.step(line), "in the final checks"));
         position = "in the final checks";
         world.clients(TypedProducers.class).forEach(TypedProducers::check);
@@ -94,9 +98,9 @@ lines.add("catch-up");
             }
         }
         world.clients(MovingApplication.class).forEach(MovingApplication::check);
-world.clients(NumberedProducers.class).forEach(NumberedProducers::check);
-world.clients(BackgroundLoad.class).forEach(BackgroundLoad::finish);
-world.sites().forEach(Site::settle);
+        world.clients(NumberedProducers.class).forEach(NumberedProducers::check);
+        world.clients(BackgroundLoad.class).forEach(BackgroundLoad::finish);
+        world.sites().forEach(Site::settle);
     }
 
     private Failure failure(Throwable thrown) {

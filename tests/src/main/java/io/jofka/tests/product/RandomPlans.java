@@ -1,6 +1,5 @@
 package io.jofka.tests.product;
 
-import java.util.function.UnaryOperator;
 import io.jofka.tests.product.actions.Action;
 import io.jofka.tests.product.actions.Actions;
 import io.jofka.tests.product.plan.Plan;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** Makes a plan from a seed. Each seed leaves out a random half of the actions, so that the others meet more often. */
@@ -18,27 +18,27 @@ public final class RandomPlans {
     private RandomPlans() {}
 
     public static Plan of(long seed) {
-return of(seed, UnaryOperator.identity());
-}
+        return of(seed, UnaryOperator.identity());
+    }
 
-/** The same with one site or two, whichever the seed would choose. */
-public static Plan of(long seed, int sites) {
-return of(seed, cluster -> cluster.with("sites", Integer.toString(sites)));
-}
+    /** The same with one site or two, whichever the seed would choose. */
+    public static Plan of(long seed, int sites) {
+        return of(seed, cluster -> cluster.with("sites", Integer.toString(sites)));
+    }
 
-private static Plan of(long seed, UnaryOperator<Step> change) {
+    private static Plan of(long seed, UnaryOperator<Step> change) {
         SplittableRandom random = new SplittableRandom(seed);
         Step cluster = change.apply(Step.random(Plan.CLUSTER, Plan.CLUSTER_PARAMETERS, random));
         boolean hasFaults = random.nextInt(3) > 0;
         List<Action> choices = new ArrayList<>();
         for (Action action : Actions.all()) {
             boolean isChosen = switch (action.kind()) {
-case BASIC -> true;
-case OPTIONAL, MAINTENANCE -> random.nextBoolean();
-case FAULT -> hasFaults && random.nextInt(3) > 0;
-case SITES -> cluster.is("sites", "2") && (action.verb().equals("link") || random.nextInt(4) > 0);
-};
-if (isChosen) {
+                case BASIC -> true;
+                case OPTIONAL, MAINTENANCE -> random.nextBoolean();
+                case FAULT -> hasFaults && random.nextInt(3) > 0;
+                case SITES -> cluster.is("sites", "2") && (action.verb().equals("link") || random.nextInt(4) > 0);
+            };
+            if (isChosen) {
                 choices.addAll(Collections.nCopies(action.weight(), action));
             }
         }
@@ -53,6 +53,6 @@ if (isChosen) {
     }
 
     private static Step step(Action action, RandomGenerator random) {
-        return Step.random(action.verb(), action.parameters(), random);
+return Step.random(action.verb(), action.parameters(), random);
     }
 }

@@ -81,9 +81,9 @@ final class UserViews {
             causes.add("cleanup");
         }
         if (world.hasTwoSites()) {
-causes.add("sites");
-}
-if (world.site().members().size() > 1) {
+            causes.add("sites");
+        }
+        if (world.site().members().size() > 1) {
             causes.add("cluster");
         }
         if (world.calendar().millis() - System.currentTimeMillis()

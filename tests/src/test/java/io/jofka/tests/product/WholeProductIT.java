@@ -58,12 +58,12 @@ class WholeProductIT {
 
     private void addRandom(long first, int count) {
         int sites = PlanSearch.number("sites", 0, 0);
-for (long seed = first; seed < first + count; seed++) {
-if (sites == 0) {
-plans.put("-Dseed=" + seed, RandomPlans.of(seed));
-} else {
-plans.put("-Dseed=" + seed + " -Dsites=" + sites, RandomPlans.of(seed, sites));
-}
-}
+        for (long seed = first; seed < first + count; seed++) {
+            if (sites == 0) {
+                plans.put("-Dseed=" + seed, RandomPlans.of(seed));
+            } else {
+                plans.put("-Dseed=" + seed + " -Dsites=" + sites, RandomPlans.of(seed, sites));
+            }
+        }
     }
 }

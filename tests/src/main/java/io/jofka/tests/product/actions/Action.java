@@ -25,9 +25,9 @@ public abstract class Action {
         MAINTENANCE,
         /** Most of those with faults. Once healed, it must have changed nothing that users see. */
         FAULT,
-/** Most of those with two sites. */
-SITES
-}
+        /** Most of those with two sites. */
+        SITES
+    }
 
     private final Kind kind;
     private final int weight;

@@ -1,44 +1,50 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.standby.FormerSite;
 import io.jofka.tests.product.clients.KafkaClients;
-import java.util.Optional;
 import io.jofka.tests.product.clients.PlainTopics;
 import io.jofka.tests.product.model.Rule;
-import io.jofka.tests.product.site.Site;
-import io.jofka.tests.product.standby.SiteLink;
-import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.model.TopicFacts;
+import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
+import io.jofka.tests.product.standby.FormerSite;
+import io.jofka.tests.product.standby.SiteLink;
+import java.util.Optional;
 
 /** After a promotion, a script creates a topic at both sites. It must stay writable at the site that has the link. */
 final class DeployTopic extends Action {
-DeployTopic() {
-super(Kind.SITES, 3);
-}
+    DeployTopic() {
+        super(Kind.SITES, 3);
+    }
 
-@Override
-public void run(World world, Step step) {
-Optional<SiteLink> link = SiteLink.of(world);
-if (link.filter(running -> running.hasPromoted() && !running.adopts()).isPresent()) {
-link.get().catchUp();
-world.at(world.other(), () -> deploy(world));
-} else if (link.isEmpty() && FormerSite.of(world).isPresent()) {
-world.sites().forEach(Site::settle);
-deploy(world);
-}
-}
+    @Override
+    public void run(World world, Step step) {
+        Optional<SiteLink> link = SiteLink.of(world);
+        if (link.filter(running -> running.hasPromoted() && !running.adopts()).isPresent()) {
+            link.get().catchUp();
+            world.at(world.other(), () -> deploy(world));
+        } else if (link.isEmpty() && FormerSite.of(world).isPresent()) {
+            world.sites().forEach(Site::settle);
+            deploy(world);
+        }
+    }
 
-private static void deploy(World world) {
-String name = SiteLink.PASSING + world.nextId();
-TopicFacts topic = PlainTopics.create(world, name, 1);
-world.at(world.other(), () -> PlainTopics.create(world, name, 1));
-KafkaClients.awaitMetadata(world);
-String path = "/links/" + world.other().name();
-world.site().eventually(Rule.COPIED, () -> "the link does not decide: " + world.api().get(path),
-() -> !SiteLink.topic(world.api().get(path), name).path("state").asText().equals("planned"));
-PlainTopics.post(world, topic, 0, Rule.MOVED);
-PlainTopics.delete(world.other(), name);
-PlainTopics.delete(world.site(), name);
-}
+    private static void deploy(World world) {
+        String name = SiteLink.PASSING + world.nextId();
+        TopicFacts topic = PlainTopics.create(world, name, 1);
+        world.at(world.other(), () -> PlainTopics.create(world, name, 1));
+        KafkaClients.awaitMetadata(world);
+        String path = "/links/" + world.other().name();
+        world.site()
+                .eventually(
+                        Rule.COPIED,
+                        () -> "the link does not decide: " + world.api().get(path),
+                        () -> !SiteLink.topic(world.api().get(path), name)
+                                .path("state")
+                                .asText()
+                                .equals("planned"));
+        PlainTopics.post(world, topic, 0, Rule.MOVED);
+        PlainTopics.delete(world.other(), name);
+        PlainTopics.delete(world.site(), name);
+    }
 }

@@ -1,36 +1,43 @@
 package io.jofka.tests.product.actions;
 
 import io.jofka.tests.product.clients.DailySchedule;
-import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.clients.RestMember;
-import io.jofka.tests.product.standby.SiteLink;
+import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
-import java.util.stream.Stream;
 import io.jofka.tests.product.site.World;
+import io.jofka.tests.product.standby.SiteLink;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An action of the operator of two sites. It does nothing unless the other site follows the active one. */
 abstract class LinkAction extends Action {
-LinkAction(int weight, Parameter... parameters) {
-super(Kind.SITES, weight, parameters);
-}
+    LinkAction(int weight, Parameter... parameters) {
+        super(Kind.SITES, weight, parameters);
+    }
 
-abstract void run(World world, Step step, SiteLink link);
+    abstract void run(World world, Step step, SiteLink link);
 
-@Override
-public final void run(World world, Step step) {
-SiteLink.of(world).ifPresent(link -> run(world, step, link));
-}
+    @Override
+    public final void run(World world, Step step) {
+        SiteLink.of(world).ifPresent(link -> run(world, step, link));
+    }
 
-/** Queues and their schedules are not copied, and would run their jobs again if their site became a copy. */
-static void stopJobsAndMembers(World world) {
-world.clients(RestMember.class).forEach(RestMember::leave);
-List.copyOf(world.model().queues().keySet()).forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
-world.clients(DailySchedule.class).forEach(DailySchedule::delete);
-}
+    /** Queues and their schedules are not copied, and would run their jobs again if their site became a copy. */
+    static void stopJobsAndMembers(World world) {
+        world.clients(RestMember.class).forEach(RestMember::leave);
+        List.copyOf(world.model().queues().keySet())
+                .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
+        world.clients(DailySchedule.class).forEach(DailySchedule::delete);
+    }
 
-/** Gives the link some records and a commit that it has not copied yet. */
-static void workUntilTheLastMoment(World world) {
-Stream.of("produce topic=a keys=k7,k8,k9", "produce topic=b keys=k8,k9", "poll group=early topics=a", "leave group=early", "produce topic=a keys=k0").forEach(line -> Actions.run(world, line));
-}
+    /** Gives the link some records and a commit that it has not copied yet. */
+    static void workUntilTheLastMoment(World world) {
+        Stream.of(
+                        "produce topic=a keys=k7,k8,k9",
+                        "produce topic=b keys=k8,k9",
+                        "poll group=early topics=a",
+                        "leave group=early",
+                        "produce topic=a keys=k0")
+                .forEach(line -> Actions.run(world, line));
+    }
 }

@@ -1,11 +1,11 @@
 package io.jofka.tests.product.clients;
 
-import io.jofka.tests.product.site.Site;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.product.model.RecordFacts;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.model.TransactionFacts;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
 import java.time.Duration;
 import java.util.List;
@@ -20,13 +20,13 @@ public final class BackgroundLoad implements AutoCloseable {
 
     private final World world;
     private final Site site;
-private final TopicFacts topic;
+    private final TopicFacts topic;
     private final Background thread = new Background();
     private int posts;
 
     public BackgroundLoad(World world) {
         this.world = world;
-site = world.site();
+        site = world.site();
         topic = PlainTopics.create(world, TOPIC, 2);
         thread.start("load", this::run);
     }
@@ -54,7 +54,7 @@ site = world.site();
     /** Ends the load, and checks its topic. */
     public void finish() {
         site.heal();
-thread.finish();
+        thread.finish();
         site.repeatUntil(() -> "no post of the background load is acknowledged", this::post);
         world.at(site, () -> topic.checkComplete(RestReads.all(world, topic, ""), _ -> true));
     }

@@ -26,7 +26,7 @@ public final class KafkaClients {
 
     private KafkaClients() {}
 
-    private static Map<String, Object> config(World world, String user, Map<String, Object> more) {
+    static Map<String, Object> config(World world, String user, Map<String, Object> more) {
         // the Kafka protocol cannot ask a node to catch up with the metadata
         if (world.site().hasNetworkFault()) {
             world.site().heal();

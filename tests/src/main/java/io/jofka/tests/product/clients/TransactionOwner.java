@@ -78,11 +78,11 @@ public final class TransactionOwner implements AutoCloseable {
     }
 
     /** Its site is lost, and the other one aborts the running transaction. */
-public void abandon() {
-finish(Certainty.IMPOSSIBLE);
-}
+    public void abandon() {
+        finish(Certainty.IMPOSSIBLE);
+    }
 
-private void finish(Certainty isCommitted) {
+    private void finish(Certainty isCommitted) {
         if (running != null) {
             running.end(isCommitted, world.calendar().millis());
             running = null;

@@ -78,16 +78,18 @@ public final class TypedProducers {
     }
 
     private void allowAllChanges(String part) {
-world.api().change(Request.put("//config/" + TOPIC + "-" + part, Map.of("compatibility", "NONE"))).orFail();
-}
+        world.api()
+                .change(Request.put("//config/" + TOPIC + "-" + part, Map.of("compatibility", "NONE")))
+                .orFail();
+    }
 
-/** Continues at a site without backups, from which a migration may have held back the compatibility levels. */
-public void switchSites() {
-firstBackup = Math.min(firstBackup, 0);
-List.of("key", "value").forEach(this::allowAllChanges);
-}
+    /** Continues at a site without backups, from which a migration may have held back the compatibility levels. */
+    public void switchSites() {
+        firstBackup = Math.min(firstBackup, 0);
+        List.of("key", "value").forEach(this::allowAllChanges);
+    }
 
-public void delete() {
+    public void delete() {
         world.api()
                 .change(Request.delete("/topics/" + TOPIC))
                 .expectOnce(firstBackup >= 0, "unknown-topic-or-partition");

@@ -79,17 +79,17 @@ public final class Model {
     }
 
     /** The clients have moved to the other site, whose topics are not tiered, and whose backups the plan does not know. */
-public void switchSites() {
-backups.clear();
-groups.values().forEach(ReaderFacts::forgetSubscriptions);
-for (TopicFacts topic : topics.values()) {
-TopicFacts.Cleanup old = topic.cleanup();
-topic.configure(new TopicFacts.Cleanup(old.deletes(), old.retentionMs(), old.compacts(), false));
-}
-noteChange();
-}
+    public void switchSites() {
+        backups.clear();
+        groups.values().forEach(ReaderFacts::forgetSubscriptions);
+        for (TopicFacts topic : topics.values()) {
+            TopicFacts.Cleanup old = topic.cleanup();
+            topic.configure(new TopicFacts.Cleanup(old.deletes(), old.retentionMs(), old.compacts(), false));
+        }
+        noteChange();
+    }
 
-public boolean wasDeleted(String name) {
+    public boolean wasDeleted(String name) {
         return deletedNames.contains(name);
     }
 

@@ -104,20 +104,22 @@ public final class ReaderFacts {
     }
 
     /** Returns what happens if the commits from now on are lost. */
-public Runnable lossOfLaterCommits() {
-Set<RecordFacts> earlier = Set.copyOf(confirmed.keySet());
-return () -> {
-confirmed.keySet().stream().filter(record -> !earlier.contains(record)).forEach(optional::add);
-confirmed.keySet().retainAll(earlier);
-};
-}
+    public Runnable lossOfLaterCommits() {
+        Set<RecordFacts> earlier = Set.copyOf(confirmed.keySet());
+        return () -> {
+            confirmed.keySet().stream()
+                    .filter(record -> !earlier.contains(record))
+                    .forEach(optional::add);
+            confirmed.keySet().retainAll(earlier);
+        };
+    }
 
-/** Another site knows the offsets of the group, but not when it has subscribed. */
-void forgetSubscriptions() {
-subscribedMs.replaceAll((_, _) -> 0L);
-}
+    /** Another site knows the offsets of the group, but not when it has subscribed. */
+    void forgetSubscriptions() {
+        subscribedMs.replaceAll((_, _) -> 0L);
+    }
 
-/** The next member continues from the committed offsets. */
+    /** The next member continues from the committed offsets. */
     public void leave() {
         received.clear();
     }

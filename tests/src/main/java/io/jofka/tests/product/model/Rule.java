@@ -14,9 +14,9 @@ public enum Rule {
     RESTORABLE(
             "for as long as jofka.backup.keep, a restore brings back what was acknowledged one interval before any time"),
     COPIED("a site that follows another gets its records, offsets, ACLs and schemas, or names the difference"),
-MOVED("an application that has moved to another site keeps its offsets, and can write to its topics"),
-PRODUCER_IDS("no producer id is given out twice, even by two sites"),
-ANSWER("a request gets the answer that the facts imply"),
+    MOVED("an application that has moved to another site keeps its offsets, and can write to its topics"),
+    PRODUCER_IDS("no producer id is given out twice, even by two sites"),
+    ANSWER("a request gets the answer that the facts imply"),
     RIGHTS("a user has exactly the rights that the ACLs give"),
     UNCHANGED("maintenance and healed faults change nothing that users see"),
     PROGRESS("without faults, every client makes progress and all replicas are in sync"),

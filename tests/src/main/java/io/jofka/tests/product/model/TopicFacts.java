@@ -156,21 +156,23 @@ public final class TopicFacts {
     }
 
     /** A failover has lost the end of a partition, whose offsets will name other records. */
-public void loseFrom(int partition, long offset) {
-Map<Long, RecordFacts> lost = offsets(partition).tailMap(offset);
-records.removeAll(lost.values());
-lost.values().forEach(record -> byId.remove(record.id()));
-lost.clear();
-}
+    public void loseFrom(int partition, long offset) {
+        Map<Long, RecordFacts> lost = offsets(partition).tailMap(offset);
+        records.removeAll(lost.values());
+        lost.values().forEach(record -> byId.remove(record.id()));
+        lost.clear();
+    }
 
-/** Checks a read of a copy that may be behind. */
-public void checkPrefix(List<RecordFacts> read) {
-for (RecordFacts record : required()) {
-Rule.COPIED.check(read.contains(record) || read.stream().noneMatch(record::isBefore), () -> "the copy of " + name + " has later records, but not " + record);
-}
-}
+    /** Checks a read of a copy that may be behind. */
+    public void checkPrefix(List<RecordFacts> read) {
+        for (RecordFacts record : required()) {
+            Rule.COPIED.check(
+                    read.contains(record) || read.stream().noneMatch(record::isBefore),
+                    () -> "the copy of " + name + " has later records, but not " + record);
+        }
+    }
 
-/** Marks what retention and compaction may have removed by now. */
+    /** Marks what retention and compaction may have removed by now. */
     private void applyCleanup() {
         long nowMs = calendar.millis();
         for (RecordFacts record : records) {

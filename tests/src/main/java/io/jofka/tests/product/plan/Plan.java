@@ -13,7 +13,7 @@ public record Plan(Step cluster, List<Step> steps) {
     public static final List<Parameter> CLUSTER_PARAMETERS = List.of(
             Parameter.required("nodes", "1", "1", "1", "3", "3"),
             Parameter.optional("sites", "1", "1", "2"),
-Parameter.optional("durability", "forced", "forced", "forced", "replicated"),
+            Parameter.optional("durability", "forced", "forced", "forced", "replicated"),
             Parameter.optional("load", "no", "no", "yes"));
 
     public Plan {

@@ -50,7 +50,7 @@ public final class Site implements AutoCloseable {
     private final Path scratch = Folders.temporary("site");
     private final StoreFolder store = new StoreFolder(scratch);
     private final String name;
-private final Transcript transcript;
+    private final Transcript transcript;
     private final TestCluster cluster;
     private final Api api;
     private final String peersOfFirst;
@@ -68,7 +68,7 @@ private final Transcript transcript;
      * @param deadline for anything that must happen once there are no faults
      */
     public Site(String name, int nodes, String durability, Duration deadline, Transcript transcript) {
-this.name = name;
+        this.name = name;
         this.deadline = deadline;
         this.transcript = transcript;
         isFlushed = durability.equals("forced");
@@ -99,13 +99,13 @@ this.name = name;
     }
 
     /** Also the id of its cluster, and the name of a link that follows it. */
-public String name() {
-return name;
-}
+    public String name() {
+        return name;
+    }
 
-/** Writes the file with which a link of this site connects to the other one. */
-void connectTo(Site source) {
-String settings = """
+    /** Writes the file with which a link of this site connects to the other one. */
+    void connectTo(Site source) {
+        String settings = """
                 bootstrap.servers=%s
                 security.protocol=SASL_PLAINTEXT
                 sasl.mechanism=SCRAM-SHA-256
@@ -116,15 +116,15 @@ String settings = """
                 schema.registry.url=%s
                 basic.auth.user.info=%2$s:%3$s
                 """.formatted(source.cluster.bootstrap(), ADMIN, PASSWORD, source.restUri(1));
-Folders.make(folder("links"));
-try {
-Files.writeString(folder("links").resolve(source.name + ".properties"), settings);
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-}
+        Folders.make(folder("links"));
+        try {
+            Files.writeString(folder("links").resolve(source.name + ".properties"), settings);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-public Api api() {
+    public Api api() {
         return api;
     }
 

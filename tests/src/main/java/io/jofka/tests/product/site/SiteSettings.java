@@ -34,7 +34,7 @@ final class SiteSettings {
     static NodeOptions apply(NodeOptions options, Path users, String durability) {
         NodeOptions all = options.withProperty("jofka.security.bootstrap-file", users.toString())
                 .withProperty("jofka.links.dir", users.resolveSibling("links").toString())
-.withProperty("log.durability", durability);
+                .withProperty("log.durability", durability);
         for (String line : SETTINGS.lines().toList()) {
             String[] pair = line.split("=", 2);
             all = all.withProperty(pair[0], pair[1]);

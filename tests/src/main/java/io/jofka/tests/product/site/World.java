@@ -1,6 +1,5 @@
 package io.jofka.tests.product.site;
 
-import java.util.Set;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.TestCalendar;
 import io.jofka.tests.product.model.Model;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Everything that the actions of one run share. For one thread. */
@@ -16,54 +16,58 @@ public final class World implements AutoCloseable {
     private final Model model;
     private final Map<String, Object> clients = new LinkedHashMap<>();
     private Site site;
-private int ids;
+    private int ids;
 
     /** The clients begin at the first of one or two sites. */
-public World(List<Site> sites) {
-this.sites = List.copyOf(sites);
-this.site = sites.getFirst();
-if (hasTwoSites()) {
-other().cluster().shareCalendar(calendar());
-other().connectTo(site);
-site.connectTo(other());
-}
+    public World(List<Site> sites) {
+        this.sites = List.copyOf(sites);
+        this.site = sites.getFirst();
+        if (hasTwoSites()) {
+            other().cluster().shareCalendar(calendar());
+            other().connectTo(site);
+            site.connectTo(other());
+        }
         this.model = new Model(calendar());
     }
 
     /** The site that clients and actions use now. */
-public Site site() {
+    public Site site() {
         return site;
     }
 
-public List<Site> sites() {
-return sites;
-}
+    public List<Site> sites() {
+        return sites;
+    }
 
-public boolean hasTwoSites() {
-return sites.size() == 2;
-}
+    public boolean hasTwoSites() {
+        return sites.size() == 2;
+    }
 
-public Site other() {
-return sites.get(1 - sites.indexOf(site));
-}
+    public Site other() {
+        return sites.get(1 - sites.indexOf(site));
+    }
 
-/** Runs clients or actions at the given site. */
-public void at(Site visited, Runnable visit) {
-Site home = site;
-site = visited;
-try {
-visit.run();
-} finally {
-site = home;
-}
-}
+    /** Runs clients or actions at the given site. */
+    public void at(Site visited, Runnable visit) {
+        Site home = site;
+        site = visited;
+        try {
+            visit.run();
+        } finally {
+            site = home;
+        }
+    }
 
-/** From now on, clients and actions use the other site. Only the clients of these types live on. */
-public void switchSites(Set<Class<?>> surviving) {
-Background.forEach(clients(AutoCloseable.class).stream().filter(client -> !surviving.contains(client.getClass())).toList(), AutoCloseable::close);
-clients.values().removeIf(client -> !surviving.contains(client.getClass()));
-site = other();
-}
+    /** From now on, clients and actions use the other site. Only the clients of these types live on. */
+    public void switchSites(Set<Class<?>> surviving) {
+        Background.forEach(
+                clients(AutoCloseable.class).stream()
+                        .filter(client -> !surviving.contains(client.getClass()))
+                        .toList(),
+                AutoCloseable::close);
+        clients.values().removeIf(client -> !surviving.contains(client.getClass()));
+        site = other();
+    }
 
     public Api api() {
         return site.api();
@@ -105,7 +109,8 @@ site = other();
     @Override
     public void close() {
         Site first = site;
-try (first; Site _ = hasTwoSites() ? other() : null) {
+        try (first;
+                Site _ = hasTwoSites() ? other() : null) {
             Background.forEach(clients(AutoCloseable.class), AutoCloseable::close);
         }
     }
