@@ -1547,7 +1547,7 @@ paths:
       x-right: alter cluster
       tags: [Links]
       summary: Delete copies and copy them again
-      description: "The records of the copies and the offsets of groups in them are deleted. The source must have the topics."
+      description: "The records of the copies and the offsets of groups in them are deleted. The source must have the topics. It also ends a rehearsal."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkReset'}}}}
       responses:
         '200': {description: The link, content: {application/json: {schema: {$ref: '#/components/schemas/LinkInfo'}}}}
@@ -2662,6 +2662,18 @@ paths:
       responses:
         '200': {description: "The highest id afterwards", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/imports:
+    post:
+      operationId: importSchemas
+      x-right: alter-configs cluster, inside
+      tags: [Schemas]
+      summary: Import a subject, the settings or the ids of another registry
+      description: "For `jofka import registry`. Adds what is missing, with its ids, and can be repeated. If a finding is an error, nothing is stored. The body may have 16 MiB."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaImport'}}}}
+      parameters: [{name: dryRun, in: query, description: "Return the plan, but store nothing", schema: {type: boolean, default: false}}]
+      responses:
+        '200': {description: "The plan", content: {application/json: {schema: {$ref: '#/components/schemas/SchemaImportPlan'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
   /schemas/ids/{id}:
     parameters: [{$ref: '#/components/parameters/SchemaId'}]
     get:
@@ -2923,7 +2935,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Produce records
-      description: "The Content-Type names the format of keys and values. An invalid record rejects the whole request. A schema that its subject lacks is registered with the rights of the caller."
+      description: "The Content-Type names the format of keys and values. An invalid record rejects the whole request. A missing topic is created as for a Kafka producer. A schema that its subject lacks is registered with the rights of the caller."
       requestBody: {required: true, content: {application/vnd.kafka.json.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.binary.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.avro.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.protobuf.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}, application/vnd.kafka.jsonschema.v2+json: {schema: {$ref: '#/components/schemas/ProxyRecords'}}}}
       responses:
         '200': {description: "At least one record is stored. Those of a partition that has failed have an error", content: {application/vnd.kafka.v2+json: {schema: {$ref: '#/components/schemas/ProxyProduceResult'}}}}
@@ -3150,6 +3162,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: List topics (v3)
+      parameters: [{name: include_authorized_operations, in: query, description: "With true, list the operations that the caller may use", schema: {type: string, maxLength: 65536}}]
       responses:
         '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicList'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
@@ -3173,6 +3186,7 @@ paths:
       x-internal: true
       tags: [Proxy]
       summary: Get a topic (v3)
+      parameters: [{name: include_authorized_operations, in: query, description: "With true, list the operations that the caller may use", schema: {type: string, maxLength: 65536}}]
       responses:
         '200': {description: "The topic", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyTopicResource'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
@@ -3197,6 +3211,333 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ProxyStreamRecord'}}}}
       responses:
         '200': {description: "One line for each record, in order. Its error_code is 200 if the record is stored", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyDelivery'}, x-item-schema: {$ref: '#/components/schemas/ProxyDelivery'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Brokers
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: List the online brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyBrokerList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: getV3Broker
+      x-right: login
+      x-internal: true
+      tags: [Proxy]
+      summary: Get an online broker (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyBroker'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/partition-replicas:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: listV3BrokerReplicas
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List the replicas of a broker (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/-/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3AllBrokerConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of all brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: listV3BrokerConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of a broker (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/brokers/{node}/configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Node'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3BrokerConfig
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a setting of a broker (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/broker-configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3ClusterConfigs
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the defaults that are set for all brokers (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/broker-configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3ClusterConfig
+      x-right: describe-configs cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a default that is set for all brokers (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/-/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3AllTopicConfigs
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of all topics (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/configs:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3TopicConfigs
+      x-right: describe-configs topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List the settings of a topic (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySettingList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/configs/{name}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/SettingName'}]
+    get:
+      operationId: getV3TopicConfig
+      x-right: describe-configs topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a setting of a topic (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxySetting'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3Partitions
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List partitions (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Partition
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/offset:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Offsets
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the start and end of a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyPartitionOffsets'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/replicas:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: listV3Replicas
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: List the replicas of a partition (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResourceList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/replicas/{node}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {$ref: '#/components/parameters/Node'}]
+    get:
+      operationId: getV3Replica
+      x-right: describe topic
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a replica (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReplicaResource'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/-/partitions/-/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Reassignments
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List reassignments (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/-/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}]
+    get:
+      operationId: listV3TopicReassignments
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: List the reassignments of a topic (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/reassignment:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Reassignment
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the replicas that a partition is adding and removing (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyReassignment'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Groups
+      x-right: inside
+      x-internal: true
+      tags: [Proxy]
+      summary: List consumer groups (v3)
+      responses:
+        '200': {description: "Those that the caller may describe", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyGroupList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: getV3Group
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a consumer group (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyGroup'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: listV3Consumers
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the consumers of a group (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}]
+    get:
+      operationId: getV3Consumer
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a consumer (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMember'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}/assignments:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}]
+    get:
+      operationId: listV3Assignments
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the partitions of a consumer (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberAssignmentList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/consumers/{member}/assignments/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Member'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Assignment
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get a partition of a consumer (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyMemberAssignment'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lags:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: listV3Lags
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: List the lags of a group (v3)
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLagList'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lags/{topic}/partitions/{partition}:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getV3Lag
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the lag of a group in a partition (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLag'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/consumer-groups/{group}/lag-summary:
+    parameters: [{$ref: '#/components/parameters/Cluster'}, {$ref: '#/components/parameters/Group'}]
+    get:
+      operationId: getV3LagSummary
+      x-right: describe group
+      x-internal: true
+      tags: [Proxy]
+      summary: Get the total and the highest lag of a group (v3)
+      responses:
+        '200': {description: "The resource", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyLagSummary'}}}}
+        default: {$ref: '#/components/responses/ProxyError'}
+  /v3/clusters/{cluster}/acls:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: listV3Acls
+      x-right: describe cluster
+      x-internal: true
+      tags: [Proxy]
+      summary: Search ACLs (v3)
+      parameters:
+        - {name: resource_type, in: query, description: Type of the resource, schema: {type: string, enum: [ANY, TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID, DELEGATION_TOKEN, USER]}}
+        - {name: resource_name, in: query, description: Name or prefix of the resource, schema: {type: string, maxLength: 65536}}
+        - {name: pattern_type, in: query, description: MATCH selects all patterns that apply to the name, schema: {type: string, enum: [ANY, MATCH, LITERAL, PREFIXED]}}
+        - {name: principal, in: query, description: Principal of the ACL, schema: {type: string, maxLength: 65536}}
+        - {name: host, in: query, description: Host of the ACL, schema: {type: string, maxLength: 65536}}
+        - {name: operation, in: query, description: Operation of the ACL, schema: {type: string, enum: [ANY, ALL, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE, CREATE_TOKENS, DESCRIBE_TOKENS, TWO_PHASE_COMMIT]}}
+        - {name: permission, in: query, description: Permission of the ACL, schema: {type: string, enum: [ANY, ALLOW, DENY]}}
+      responses:
+        '200': {description: "The list", content: {application/json: {schema: {$ref: '#/components/schemas/ProxyAclList'}}}}
         default: {$ref: '#/components/responses/ProxyError'}
   # ---------------------------------------------------------------- standard
   /problems:
@@ -3358,7 +3699,8 @@ components:
     Original: {name: original, in: query, description: "The stored record of which the records are edits, as PARTITION:OFFSET or TOPIC:PARTITION:OFFSET. They keep its schemas, messages, key, value, headers and partition unless they give others. Needs the right to read it", schema: {type: string, maxLength: 300}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
     Instance: {name: instance, in: path, required: true, description: Name of the consumer instance, schema: {type: string}}
-    Cluster: {name: cluster, in: path, required: true, description: The id of this cluster, schema: {type: string}}
+    Cluster: {name: cluster, in: path, required: true, description: The id of this cluster. A produce request may have any id, schema: {type: string}}
+    SettingName: {name: name, in: path, required: true, description: Name of a setting, schema: {type: string}}
     Subject: {name: subject, in: path, required: true, description: "Name of the subject. Encode a slash as %2F", schema: {type: string, minLength: 1, maxLength: 1000}}
     SchemaVersion: {name: version, in: path, required: true, description: "A version number, or latest", schema: {type: string}}
     SchemaId: {name: id, in: path, required: true, description: "Id of the schema", schema: {type: integer, format: int32}}
@@ -4657,7 +4999,7 @@ components:
       required: [name, topics]
       properties:
         name: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,62}$', minLength: 1, maxLength: 63, description: "Also names the file with the connection to the source"}
-        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Names that begin with two underscores are never copied"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. A name that begins with two underscores needs a pattern that begins so"}
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied. Default: all"}
         registry: {type: boolean, description: "Copy all schemas of the registry that the file names in schema.registry.url"}
         acls: {type: boolean, description: "Copy all ACLs of the source"}
@@ -4665,6 +5007,9 @@ components:
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "What each broker may copy. By default, or with 0, there is no limit"}
         replicationFactor: {type: integer, format: int32, minimum: 1, maximum: 127, description: "Of new copies"}
         configs: {$ref: '#/components/schemas/StringValues'}
+        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
+        discard: {type: boolean, description: "With adopt: delete the topics here that have records which the source lacks, and copy them again"}
       example: {name: old, topics: [orders, "pay-*"]}
     LinkPatch:
       type: object
@@ -4675,7 +5020,19 @@ components:
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied"}
         registry: {type: boolean, description: "Whether schemas are copied"}
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "0 removes the limit"}
+        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
       example: {paused: true}
+    Finding:
+      type: object
+      description: Something that a comparison of two clusters has found
+      required: [severity, code, subject, message, remedy]
+      properties:
+        severity: {type: string, description: "error if it keeps something from being copied or promoted, otherwise note"}
+        code: {type: string, description: "The kind of finding, such as group-has-members"}
+        subject: {type: string, description: "The names of what it is about. Empty if it is about the whole link"}
+        message: {type: string}
+        remedy: {type: string, description: "What to do. Empty if there is nothing to do"}
     LinkInfo:
       type: object
       description: A link and the state of its topics
@@ -4687,6 +5044,9 @@ components:
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
         errors: {type: array, items: {type: string}, description: "What keeps the link from copying now"}
         notes: {type: array, items: {type: string}, description: "What the link does not carry, or what will behave differently"}
+        finished: {type: boolean, description: "Whether a promotion has left no copy, so that the link only watches its source"}
+        changes: {type: array, items: {type: string}, description: "What its creation changes, or would change"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The errors and notes, with their codes"}
     LinkList:
       type: object
       description: The links of a cluster, by name
@@ -4699,11 +5059,12 @@ components:
       required: [name, state, partitions]
       properties:
         name: {type: string}
-        state: {type: string, description: "planned, skipped, following or promoted; stopped copies are diverged, source-gone, stale or unsupported"}
+        state: {type: string, description: "planned, skipped, following, promoted or rehearsal; stopped copies are diverged, source-gone, stale or unsupported"}
         partitions: {type: integer, format: int32}
         lag: {type: integer, format: int64, description: "Offsets that the source has and the copy lacks; after a promotion, those that the source has got since. Missing if the source was not asked, or did not respond"}
         completeUntil: {type: string, format: date-time, description: "The copy has all that the source had at this time"}
         detail: {type: string, description: "Why the topic is skipped or stopped, or from where a promoted topic lacks records of the source"}
+        sourceOnly: {type: string, description: "After a promotion, the offsets that only the source has, such as 0:17-29,1:20-25. The parameter records of a file takes this form"}
     PromotionSpec:
       type: object
       description: Which copies become writable
@@ -4711,6 +5072,7 @@ components:
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. Default: all copies of the link"}
         groups: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Moves only these groups, and leaves the topics as they are. Not with topics or acceptLoss"}
         acceptLoss: {type: boolean, description: "Do not ask the source, and abort the open transactions"}
+        rehearsal: {type: boolean, description: "Like acceptLoss, but a reset makes the topics copies again"}
       example: {topics: [orders]}
     Promotion:
       type: object
@@ -4720,12 +5082,14 @@ components:
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
         obstacles: {type: array, items: {type: string}, description: "What a promotion would wait for. Only a dry run has any"}
         notes: {type: array, items: {type: string}, description: "What does not move, or is lost"}
+        changes: {type: array, items: {type: string}, description: "What it has changed, or would change"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The obstacles and notes, with their codes"}
     LinkReset:
       type: object
       description: Which copies are deleted and copied again
       required: [topics]
       properties:
-        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Their names"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Their names. * stands for any text in the names of the topics of a rehearsal"}
       example: {topics: [orders]}
     BackupInfo:
       type: object
@@ -5865,6 +6229,23 @@ components:
       properties:
         maxId: {type: integer, format: int32}
         deleted: {type: array, items: {type: string}, description: "Permanently deleted ids, each with hashes of its GUID and its schema. At most 100 in a request"}
+    SchemaImport:
+      type: object
+      properties:
+        subject: {type: string, description: "The subject to import. Empty for the global settings"}
+        versions: {type: array, items: {$ref: '#/components/schemas/SchemaAttachment'}, description: "Versions of the subject and all that they reference, each as its registry returns it, with subject and deleted"}
+        settings: {type: array, items: {$ref: '#/components/schemas/SchemaAttachment'}, description: "Objects with a subject and its values, which are the members of its configuration and its mode"}
+        maxId: {type: integer, format: int32, description: "The highest id that the other registry has issued"}
+        deletedIds: {type: array, items: {type: string}, description: "As in deleted of MaxSchemaId"}
+        revive: {type: boolean, description: "Whether versions that are soft-deleted only here come back, also if the subject has live ones"}
+    SchemaImportPlan:
+      type: object
+      required: [changes, versions, findings, revive]
+      properties:
+        changes: {type: array, items: {type: string}, description: "A sentence for each change"}
+        versions: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}, description: "Those that are added"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        revive: {type: boolean, description: "The value for further parts of the same subject"}
     CompatibilityResult:
       type: object
       required: [is_compatible]
@@ -6076,7 +6457,6 @@ components:
     ProxyLink:
       type: object
       x-internal: true
-      description: "Only the link to the topics leads to an operation"
       required: [related]
       properties:
         related: {type: string}
@@ -6096,6 +6476,7 @@ components:
         kind: {type: string}
         metadata: {$ref: '#/components/schemas/ProxyMetadata'}
         cluster_id: {type: string}
+        controller: {$ref: '#/components/schemas/ProxyLink'}
         acls: {$ref: '#/components/schemas/ProxyLink'}
         brokers: {$ref: '#/components/schemas/ProxyLink'}
         broker_configs: {$ref: '#/components/schemas/ProxyLink'}
@@ -6125,6 +6506,273 @@ components:
         partitions: {$ref: '#/components/schemas/ProxyLink'}
         configs: {$ref: '#/components/schemas/ProxyLink'}
         partition_reassignments: {$ref: '#/components/schemas/ProxyLink'}
+        authorized_operations: {type: array, items: {type: string}}
+    ProxyBrokerList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyBroker'}}
+    ProxyBroker:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, broker_id, configs, partition_replicas]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        broker_id: {type: integer, format: int32}
+        host: {type: string, nullable: true}
+        port: {type: integer, format: int32, nullable: true}
+        rack: {type: string, nullable: true}
+        configs: {$ref: '#/components/schemas/ProxyLink'}
+        partition_replicas: {$ref: '#/components/schemas/ProxyLink'}
+    ProxySettingList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxySetting'}}
+    ProxySetting:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, name, source, is_default, is_read_only, is_sensitive, synonyms]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        broker_id: {type: integer, format: int32}
+        config_type: {type: string}
+        name: {type: string}
+        value: {type: string, nullable: true}
+        source: {type: string}
+        is_default: {type: boolean}
+        is_read_only: {type: boolean}
+        is_sensitive: {type: boolean}
+        synonyms: {type: array, items: {$ref: '#/components/schemas/ProxySynonym'}}
+    ProxyPartitionResourceList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyPartitionResource'}}
+    ProxyPartitionResource:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, replicas, reassignment]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        leader: {$ref: '#/components/schemas/ProxyLink'}
+        replicas: {$ref: '#/components/schemas/ProxyLink'}
+        reassignment: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyPartitionOffsets:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, earliest_offset, latest_offset]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        earliest_offset: {type: integer, format: int64}
+        latest_offset: {type: integer, format: int64}
+    ProxyReplicaResourceList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyReplicaResource'}}
+    ProxyReplicaResource:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, broker_id, is_leader, is_in_sync, broker]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        broker_id: {type: integer, format: int32}
+        is_leader: {type: boolean}
+        is_in_sync: {type: boolean}
+        broker: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyReassignmentList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyReassignment'}}
+    ProxyReassignment:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, topic_name, partition_id, adding_replicas, removing_replicas, replicas]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        adding_replicas: {type: array, items: {type: integer, format: int32}}
+        removing_replicas: {type: array, items: {type: integer, format: int32}}
+        replicas: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyGroupList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyGroup'}}
+    ProxyGroup:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, is_simple, partition_assignor, state, type, is_mixed_consumer_group, consumers, lag_summary]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        is_simple: {type: boolean}
+        partition_assignor: {type: string}
+        state: {type: string}
+        type: {type: string}
+        is_mixed_consumer_group: {type: boolean}
+        coordinator: {$ref: '#/components/schemas/ProxyLink'}
+        consumers: {$ref: '#/components/schemas/ProxyLink'}
+        lag_summary: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyMemberList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyMember'}}
+    ProxyMember:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, consumer_id, client_id, assignments]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        consumer_id: {type: string}
+        instance_id: {type: string, nullable: true}
+        client_id: {type: string}
+        assignments: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyMemberAssignmentList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyMemberAssignment'}}
+    ProxyMemberAssignment:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, consumer_id, topic_name, partition_id, partition, lag]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        consumer_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        partition: {$ref: '#/components/schemas/ProxyLink'}
+        lag: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyLagList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyLag'}}
+    ProxyLag:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, topic_name, partition_id, current_offset, log_end_offset, lag, consumer_id, client_id]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        topic_name: {type: string}
+        partition_id: {type: integer, format: int32}
+        current_offset: {type: integer, format: int64}
+        log_end_offset: {type: integer, format: int64}
+        lag: {type: integer, format: int64}
+        consumer_id: {type: string}
+        instance_id: {type: string, nullable: true}
+        client_id: {type: string}
+    ProxyLagSummary:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, consumer_group_id, max_lag_consumer_id, max_lag_client_id, max_lag_topic_name, max_lag_partition_id, max_lag, total_lag]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        consumer_group_id: {type: string}
+        max_lag_consumer_id: {type: string}
+        max_lag_instance_id: {type: string, nullable: true}
+        max_lag_client_id: {type: string}
+        max_lag_topic_name: {type: string}
+        max_lag_partition_id: {type: integer, format: int32}
+        max_lag: {type: integer, format: int64}
+        total_lag: {type: integer, format: int64}
+        max_lag_consumer: {$ref: '#/components/schemas/ProxyLink'}
+        max_lag_partition: {$ref: '#/components/schemas/ProxyLink'}
+    ProxyAclList:
+      type: object
+      x-internal: true
+      required: [kind, metadata, data]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        data: {type: array, items: {$ref: '#/components/schemas/ProxyAcl'}}
+    ProxyAcl:
+      type: object
+      x-internal: true
+      required: [kind, metadata, cluster_id, resource_type, resource_name, pattern_type, principal, host, operation, permission]
+      properties:
+        kind: {type: string}
+        metadata: {$ref: '#/components/schemas/ProxyMetadata'}
+        cluster_id: {type: string}
+        resource_type: {type: string}
+        resource_name: {type: string}
+        pattern_type: {type: string}
+        principal: {type: string}
+        host: {type: string}
+        operation: {type: string}
+        permission: {type: string}
+    ProxySynonym:
+      type: object
+      x-internal: true
+      required: [name, source]
+      properties:
+        name: {type: string}
+        value: {type: string, nullable: true}
+        source: {type: string}
     ProxyTopicSpec:
       type: object
       x-internal: true

@@ -5,7 +5,7 @@ package io.jofka.api.model;
  *
  * @param severity error if it keeps something from being copied or promoted, otherwise note
  * @param code the kind of finding, such as group-has-members
- * @param subject the name of what it is about; empty if it is about several things
+ * @param subject the names of what it is about; empty if it is about the whole link
  * @param remedy what to do; empty if there is nothing to do
  */
 public record Finding(String severity, String code, String subject, String message, String remedy) {

@@ -244,6 +244,7 @@ final class Examples {
         send("checkCompatibility", "", SCHEMA);
         send("checkCompatibilityWithVersion", "", SCHEMA);
         send("raiseMaxSchemaId", "import=true", "{'maxId':100}");
+        send("importSchemas", "dryRun=true", "{'maxId':200}");
         send("updateRegistryConfig", "", "{'compatibility':'FULL'}");
         send("updateSubjectConfig", "", "{'compatibility':'NONE'}");
         send("updateRegistryMode", "", "{'mode':'READWRITE'}");
@@ -259,6 +260,9 @@ final class Examples {
         send("produceProxyRecords", "topic=proxied", RECORDS);
         send("produceProxyPartitionRecords", "topic=proxied", RECORDS);
         send("produceV3Records", "topic=proxied", "{'headers':[{'name':'a'}],'value':{'type':'JSON','data':1}}");
+        send("getV3TopicConfig", "name=retention.ms", "");
+        send("getV3BrokerConfig", "name=log.retention.ms", "");
+        send("getV3ClusterConfig", "name=log.retention.ms", "");
         send("deleteV3Topic", "topic=proxied", "");
         names.put("instance", "c-1");
         String group = "group=g-3";

@@ -1,6 +1,7 @@
 package io.jofka.node.links;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.TopicPartition;
@@ -18,6 +19,7 @@ import io.jofka.node.links.sync.LinkContext;
 import io.jofka.node.links.sync.LinkService;
 import io.jofka.node.links.sync.LinkSync;
 import io.jofka.node.links.sync.NodeReports;
+import io.jofka.node.links.sync.UnknownSchemas;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.registry.Registry;
@@ -80,6 +82,7 @@ public final class Links implements NodeFeature {
                 new Sources(directory),
                 new GroupCalls(node.feature(Groups.class).coordinators()),
                 node.feature(Registry.class).imports());
+        context.schemas().reads().sources().add(new UnknownSchemas(context)::copy);
         copying = new CopyContext(
                 platform,
                 node.broker(),
@@ -116,8 +119,10 @@ public final class Links implements NodeFeature {
                 "Errors that the status of links shows for this node",
                 running,
                 all -> all.values().stream()
-                        .mapToInt(one -> one.copier().report().getErrorsCount()
-                                + one.sync().errors().size())
+                        .mapToLong(one -> one.copier().report().getErrorsCount()
+                                + one.sync().findings().stream()
+                                        .filter(Finding::blocks)
+                                        .count())
                         .sum());
         gauge(
                 "jofka.links.promoted.source.offsets",
@@ -156,7 +161,9 @@ public final class Links implements NodeFeature {
         running.forEach((name, link) -> report.putLinks(
                 name,
                 link.copier().report().toBuilder()
-                        .addAllErrors(link.sync().errors())
+                        .addAllFindings(link.sync().findings().stream()
+                                .map(NodeReports::row)
+                                .toList())
                         .setIsCommitting(link.sync().isCommitting())
                         .build()));
         return report.build();

@@ -1,14 +1,13 @@
 package io.jofka.node.links.kafka;
 
-import io.jofka.node.access.AclRule;
+import com.google.common.collect.Maps;
+import io.jofka.node.access.AclPlan;
 import io.jofka.node.kafka.KafkaAcls;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,12 +20,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -36,9 +37,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +52,10 @@ public final class SourceAdmin implements AutoCloseable {
 
     public record CommittedOffset(long offset, String metadata) {}
 
-    /** @param unsupported the entries that this cluster cannot have, with the reason */
-    public record Acls(Set<AclRule> rules, List<String> unsupported, boolean hasUnsupportedDeny) {}
+    public record Acls(AclPlan.Source all) {}
+
+    /** @param value empty if the source hides it */
+    public record BrokerSetting(String name, Optional<String> value, boolean isDefault) {}
 
     private final Admin admin;
     private final SourceSettings settings;
@@ -79,11 +80,7 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The topics with these names that the link's user may describe. */
     public SortedMap<String, SourceTopic> topics(Predicate<String> names) {
-        List<String> selected = get(
-                        "Listing the topics of the source", admin.listTopics().names())
-                .stream()
-                .filter(names)
-                .toList();
+        List<String> selected = topicNames().stream().filter(names).toList();
         var descriptions = admin.describeTopics(selected).topicNameValues();
         var configs = admin.describeConfigs(selected.stream()
                         .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
@@ -117,16 +114,23 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The high watermarks, or the last stable offsets. Partitions that do not answer are missing. */
     public Map<SourcePartition, Long> ends(Collection<SourceTopic> topics, boolean stable) {
-        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> asked = new HashMap<>();
-        topics.forEach(topic -> topic.partitions().forEach(one -> asked.put(one.toKafka(), OffsetSpec.latest())));
+        return new HashMap<>(Maps.transformValues(
+                list(partitions(topics), OffsetSpec.latest(), stable), ListOffsetsResultInfo::offset));
+    }
+
+    public static List<SourcePartition> partitions(Collection<SourceTopic> topics) {
+        return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+    }
+
+    /** Partitions that do not answer are missing. */
+    public Map<SourcePartition, ListOffsetsResultInfo> list(
+            Collection<SourcePartition> partitions, OffsetSpec which, boolean stable) {
         ListOffsetsResult result = admin.listOffsets(
-                asked,
+                partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which)),
                 new ListOffsetsOptions(stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
-        Map<SourcePartition, Long> ends = new HashMap<>();
-        asked.keySet()
-                .forEach(partition -> find(result.partitionResult(partition))
-                        .ifPresent(end -> ends.put(SourcePartition.of(partition), end.offset())));
-        return ends;
+        Map<SourcePartition, ListOffsetsResultInfo> found = new HashMap<>();
+        partitions.forEach(one -> find(result.partitionResult(one.toKafka())).ifPresent(info -> found.put(one, info)));
+        return found;
     }
 
     /** The groups with these names that the link's user may describe, sorted. */
@@ -181,35 +185,16 @@ public final class SourceAdmin implements AutoCloseable {
         return all;
     }
 
-    /** The partitions in which each group has an offset. Groups that the source does not answer for are missing. */
-    public Map<String, Set<SourcePartition>> committedPartitions(Set<String> groups) {
-        var result = admin.listConsumerGroupOffsets(
-                groups.stream().collect(Collectors.toMap(group -> group, _ -> new ListConsumerGroupOffsetsSpec())));
-        Map<String, Set<SourcePartition>> all = new TreeMap<>();
-        groups.forEach(group -> find(result.partitionsToOffsetAndMetadata(group))
-                .ifPresent(offsets -> all.put(
-                        group,
-                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()))));
-        return all;
+    /** The partitions in which a group has an offset; empty if the source does not answer. */
+    public Optional<Set<SourcePartition>> committedPartitions(String group) {
+        return find(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .map(offsets ->
+                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()));
     }
 
     public Acls acls() {
-        Set<AclRule> rules = new HashSet<>();
-        List<String> unsupported = new ArrayList<>();
-        boolean hasUnsupportedDeny = false;
-        for (AclBinding given : get(
-                "Reading the ACLs of the source",
-                admin.describeAcls(AclBindingFilter.ANY).values())) {
-            AclBinding acl = KafkaAcls.normalized(given);
-            Optional<String> problem = KafkaAcls.problem(acl);
-            if (problem.isEmpty()) {
-                rules.add(KafkaAcls.rule(acl));
-            } else {
-                unsupported.add(KafkaAcls.text(acl) + ": " + problem.get());
-                hasUnsupportedDeny |= acl.entry().permissionType() != AclPermissionType.ALLOW;
-            }
-        }
-        return new Acls(rules, unsupported, hasUnsupportedDeny);
+        var acls = admin.describeAcls(AclBindingFilter.ANY).values();
+        return new Acls(KafkaAcls.source(get("Reading the ACLs of the source", acls)));
     }
 
     /** The users with passwords; empty if the source does not tell. */
@@ -262,6 +247,27 @@ public final class SourceAdmin implements AutoCloseable {
     private static boolean isTransactional(ProducerState producer) {
         return producer.currentTransactionStartOffset().isPresent()
                 || producer.coordinatorEpoch().orElse(-1) >= 0;
+    }
+
+    /** Without those that the source marks as internal. */
+    public Set<String> topicNames() {
+        return get("Listing the topics of the source", admin.listTopics().names());
+    }
+
+    /** The settings of each broker that have a value; empty if the source does not tell. */
+    public Optional<List<List<BrokerSetting>>> brokerSettings() {
+        return find(admin.describeCluster().nodes())
+                .map(nodes ->
+                        nodes.stream().map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString())))
+                .flatMap(brokers -> find(admin.describeConfigs(brokers.toList()).all()))
+                .map(all -> all.values().stream().map(SourceAdmin::settings).toList());
+    }
+
+    private static List<BrokerSetting> settings(Config broker) {
+        return broker.entries().stream()
+                .filter(one -> one.value() != null || (one.isSensitive() && !one.isDefault()))
+                .map(one -> new BrokerSetting(one.name(), Optional.ofNullable(one.value()), one.isDefault()))
+                .toList();
     }
 
     private static <T> T get(String action, KafkaFuture<T> result) {

@@ -1,15 +1,17 @@
 package io.jofka.node.links.sync;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.proto.FindingRow;
 import io.jofka.node.links.proto.LinkReport;
 import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.proto.PartitionNumbers;
+import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.server.Platform;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +48,30 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
         return new NodeReports(reports);
     }
 
-    List<String> errors(String link) {
-        List<String> errors = new ArrayList<>();
-        byNode.forEach((node, report) -> report.ifPresentOrElse(
-                known -> of(known, link).getErrorsList().stream()
-                        .distinct()
-                        .forEach(error -> errors.add("Node " + node + ": " + error)),
-                () -> errors.add("Node " + node + " does not answer.")));
-        return errors;
+    /** What the nodes have found when they last copied. */
+    Report of(String link) {
+        Report all = new Report();
+        byNode.forEach((node, answer) -> {
+            LinkReport report = of(answer.orElse(NodeReport.getDefaultInstance()), link);
+            String prefix = "Node " + node + ": ";
+            all.add("node-unavailable", answer.isEmpty() ? List.of(node) : List.of());
+            report.getErrorsList().forEach(error -> all.add("copy-failed", "", prefix + error));
+            for (FindingRow row : report.getFindingsList()) {
+                String message = (row.getSeverity().equals("error") ? prefix : "") + row.getMessage();
+                all.findings().add(new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy()));
+            }
+        });
+        return all;
+    }
+
+    public static FindingRow row(Finding finding) {
+        return FindingRow.newBuilder()
+                .setSeverity(finding.severity())
+                .setCode(finding.code())
+                .setSubject(finding.subject())
+                .setMessage(finding.message())
+                .setRemedy(finding.remedy())
+                .build();
     }
 
     /** Whether a node is committing offsets of groups for the link, or does not say. */
