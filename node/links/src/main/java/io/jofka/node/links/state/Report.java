@@ -1,18 +1,18 @@
 package io.jofka.node.links.state;
 
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.Collection;
-import java.util.ArrayList;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import io.jofka.api.model.Finding;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects what the plans of one round, dry run or promotion change and find. The texts of findings are in findings.txt. Not thread-safe.
@@ -29,7 +29,8 @@ public record Report(List<String> changes, List<Finding> findings) {
 
     private static Map<String, List<String>> texts() {
         try {
-            return Resources.readLines(Resources.getResource(Report.class, "findings.txt"), StandardCharsets.UTF_8).stream()
+            return Resources.readLines(Resources.getResource(Report.class, "findings.txt"), StandardCharsets.UTF_8)
+                    .stream()
                     .map(Splitter.on('|').trimResults()::splitToList)
                     .collect(Collectors.toMap(List::getFirst, row -> row));
         } catch (IOException e) {

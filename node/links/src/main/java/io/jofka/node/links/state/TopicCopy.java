@@ -20,7 +20,8 @@ public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
     }
 
     /** The state of a copy that is not following, and its detail. */
-    public String stopReason() { return (row.getIsRehearsal() ? "in a " : "") + word(row) + ". " + row.getDetail();
+    public String stopReason() {
+        return (row.getIsRehearsal() ? "in a " : "") + word(row) + ". " + row.getDetail();
     }
 
     public static String word(LinkedTopicRow row) {

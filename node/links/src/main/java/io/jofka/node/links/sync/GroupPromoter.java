@@ -1,6 +1,5 @@
 package io.jofka.node.links.sync;
 
-import java.util.stream.Collectors;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One attempt to move groups independently of their topics. Blocks.
@@ -37,11 +37,21 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
         var offsets = PromotionCheck.within(topics, source.offsets(groups, false));
         requireMatches(offsets.keySet());
         SourceView view = SourceView.read(context, link, source);
-        var all = offsets.values().stream().flatMap(ofGroup -> ofGroup.entrySet().stream()).toList();
+        var all = offsets.values().stream()
+                .flatMap(ofGroup -> ofGroup.entrySet().stream())
+                .toList();
         Set<String> read = all.stream().map(one -> one.getKey().topic()).collect(Collectors.toSet());
         Report report = new Report()
-                .add("records-differ", sync.copies().values().stream().filter(copy -> read.contains(copy.name()) && !hasSameRecords(view, copy)).map(TopicCopy::name))
-                .add("groups-ahead", all.stream().filter(one -> one.getValue().offset() > end(sync, one.getKey())).map(Map.Entry::getKey));
+                .add(
+                        "records-differ",
+                        sync.copies().values().stream()
+                                .filter(copy -> read.contains(copy.name()) && !hasSameRecords(view, copy))
+                                .map(TopicCopy::name))
+                .add(
+                        "groups-ahead",
+                        all.stream()
+                                .filter(one -> one.getValue().offset() > end(sync, one.getKey()))
+                                .map(Map.Entry::getKey));
         PromotionCheck.requireStopped(source, groups, topics, offsets, report);
         boolean applies = announcement.isPresent()
                 && !report.hasErrors()

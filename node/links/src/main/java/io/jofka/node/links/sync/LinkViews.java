@@ -86,9 +86,14 @@ record LinkViews(LinkContext context, LinkRow link) {
                     : null;
             topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, reason, sourceOnly));
         });
-        var silent = SourceAdmin.partitions(source.topics().values()).stream().filter(one -> hasPromoted && !source.ends().containsKey(one));
-        var unmatched = link.getTopicsList().stream().filter(pattern -> source.topics().keySet().stream().noneMatch(name -> Wildcards.matches(List.of(pattern), name)));
-        var onlyHere = image.topics().stream().map(TopicImage::name).filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name));
+        var silent = SourceAdmin.partitions(source.topics().values()).stream()
+                .filter(one -> hasPromoted && !source.ends().containsKey(one));
+        var unmatched = link.getTopicsList().stream()
+                .filter(pattern ->
+                        source.topics().keySet().stream().noneMatch(name -> Wildcards.matches(List.of(pattern), name)));
+        var onlyHere = image.topics().stream()
+                .map(TopicImage::name)
+                .filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name));
         Report report = new Report().add("source-without-leader", silent).add("no-match", unmatched);
         return info(topics.values(), report.add("topics-only-here", onlyHere).add(found));
     }

@@ -58,7 +58,8 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
             report.getErrorsList().forEach(error -> all.add("copy-failed", "", prefix + error));
             for (FindingRow row : report.getFindingsList()) {
                 String message = (row.getSeverity().equals("error") ? prefix : "") + row.getMessage();
-                all.findings().add(new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy()));
+                all.findings()
+                        .add(new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy()));
             }
         });
         return all;

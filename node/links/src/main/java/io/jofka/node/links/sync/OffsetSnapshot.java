@@ -31,7 +31,6 @@ record OffsetSnapshot(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Map<SourcePartition, Long> ends,
         Set<SourcePartition> unrelated) {
-    
 
     /** Empty if a partition of the source does not answer. */
     static Optional<OffsetSnapshot> take(
@@ -95,6 +94,8 @@ record OffsetSnapshot(
 
     /** Says why the offsets cannot be copied yet; empty if they can. */
     Report obstacles(Map<SourcePartition, PartitionOffsets> local) {
-        return new Report().add("offsets-wait-for-records", behind(local)).add("offsets-wait-for-transactions", heldByTransactions(local));
+        return new Report()
+                .add("offsets-wait-for-records", behind(local))
+                .add("offsets-wait-for-transactions", heldByTransactions(local));
     }
 }
