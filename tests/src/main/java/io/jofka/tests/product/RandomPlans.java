@@ -53,6 +53,6 @@ public final class RandomPlans {
     }
 
     private static Step step(Action action, RandomGenerator random) {
-return Step.random(action.verb(), action.parameters(), random);
+        return Step.random(action.verb(), action.parameters(), random);
     }
 }

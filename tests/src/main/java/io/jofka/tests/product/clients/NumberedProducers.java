@@ -8,8 +8,8 @@ import io.jofka.tests.product.site.World;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import org.apache.kafka.common.protocol.Errors;
 import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Idempotent producers of the Kafka protocol, which write to one partition of a topic of their own at whichever site is active. */
 public final class NumberedProducers {
@@ -19,7 +19,7 @@ public final class NumberedProducers {
         final long id;
         final Site origin;
         int sequence;
-int changes;
+        int changes;
 
         Producer(long id, Site origin) {
             this.id = id;
@@ -61,17 +61,19 @@ int changes;
         Rule.PRODUCER_IDS.check(origin.equals(producer.origin), () -> "both sites have given out " + producer.id);
     }
 
-/** A site may have forgotten a producer, or never have known it. The error then ends that producer. */
-private boolean send(Producer producer) {
-Errors error = KafkaRequests.produce(world, PlainTopics.batch(world, topic, 0), producer.id, producer.sequence);
-if (error != Errors.NONE) {
-Rule.ANSWER.check(producer.sequence > 0 && producer.changes != world.model().changes(), () -> "producer " + producer.id + " gets " + error);
-producers.remove(producer);
-}
-producer.sequence++;
-producer.changes = world.model().changes();
-return error == Errors.NONE;
-}
+    /** A site may have forgotten a producer, or never have known it. The error then ends that producer. */
+    private boolean send(Producer producer) {
+        Errors error = KafkaRequests.produce(world, PlainTopics.batch(world, topic, 0), producer.id, producer.sequence);
+        if (error != Errors.NONE) {
+            Rule.ANSWER.check(
+                    producer.sequence > 0 && producer.changes != world.model().changes(),
+                    () -> "producer " + producer.id + " gets " + error);
+            producers.remove(producer);
+        }
+        producer.sequence++;
+        producer.changes = world.model().changes();
+        return error == Errors.NONE;
+    }
 
     public void check() {
         topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);

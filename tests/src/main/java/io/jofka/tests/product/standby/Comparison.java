@@ -59,9 +59,10 @@ record Comparison(SiteView source, SiteView copy) {
     }
 
     /** The API of a registry cannot list the level of a subject without versions. */
-Optional<String> ofSubject(String subject) {
+    Optional<String> ofSubject(String subject) {
         return of(
-                "the versions and the level of " + subject, site -> site.versions(subject).isEmpty() ? "none" : site.versions(subject) + " " + site.level(subject));
+                "the versions and the level of " + subject,
+                site -> site.versions(subject).isEmpty() ? "none" : site.versions(subject) + " " + site.level(subject));
     }
 
     private Optional<String> of(String what, Function<SiteView, Object> view) {

@@ -48,7 +48,9 @@ public final class FormerSite {
         site = world.site();
         SiteView next = new SiteView(world.other());
         for (TopicFacts topic : world.model().topics()) {
-            List<Long> ends = wasLost ? next.endsOfRecords(topic.name(), link.copiedEnds(topic.name())) : next.offsets(topic.name(), "latest");
+            List<Long> ends = wasLost
+                    ? next.endsOfRecords(topic.name(), link.copiedEnds(topic.name()))
+                    : next.offsets(topic.name(), "latest");
             topics.add(new Left(topic, topic.copy(topic.name()), ends));
             IntStream.range(0, wasLost ? ends.size() : 0)
                     .forEach(partition -> topic.loseFrom(partition, ends.get(partition)));

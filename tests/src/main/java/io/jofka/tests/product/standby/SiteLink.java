@@ -1,6 +1,5 @@
 package io.jofka.tests.product.standby;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.jofka.tests.product.clients.BackgroundLoad;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +59,7 @@ public final class SiteLink {
     private List<TopicFacts> copied = List.of();
 
     private final Map<String, List<Long>> copiedEnds = new HashMap<>();
-private boolean isPaused;
+    private boolean isPaused;
 
     private SiteLink(World world, boolean isStandby, boolean adopts) {
         this.world = world;
@@ -193,17 +193,17 @@ private boolean isPaused;
                             .filter(_ -> !status.path("errors").isEmpty()));
         });
         copied = world.model().topics();
-copied.forEach(topic -> copiedEnds.put(topic.name(), comparison.copy().offsets(topic.name(), "latest")));
+        copied.forEach(topic -> copiedEnds.put(topic.name(), comparison.copy().offsets(topic.name(), "latest")));
         world.at(
                 target, () -> copied.forEach(topic -> topic.checkComplete(RestReads.all(world, topic, ""), _ -> true)));
     }
 
     /** The ends of the partitions of a copy when it had caught up last. */
-List<Long> copiedEnds(String topic) {
-return Objects.requireNonNull(copiedEnds.get(topic));
-}
+    List<Long> copiedEnds(String topic) {
+        return Objects.requireNonNull(copiedEnds.get(topic));
+    }
 
-/** Promotes all copies as planned, and checks that the other site then has all that its source has. */
+    /** Promotes all copies as planned, and checks that the other site then has all that its source has. */
     public void promoteAll() {
         Set<String> topics = new TreeSet<>(comparison.source().topics().keySet());
         topics.removeAll(promoted);

@@ -1,12 +1,12 @@
 package io.jofka.tests.product.standby;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.jofka.tests.product.model.Model;
 import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.Site;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,19 +39,20 @@ record SiteView(Site site) {
     }
 
     /** The given ends, or those of later records. The markers with which a failover aborts transactions do not count. */
-List<Long> endsOfRecords(String topic, List<Long> least) {
-List<Long> ends = new ArrayList<>(least);
-for (int partition = 0; partition < ends.size(); partition++) {
-String path = "/topics/%s/partitions/%d/records?isolation=readUncommitted&offset=".formatted(topic, partition);
-long from = Math.max(ends.get(partition), offsets(topic, "earliest").get(partition));
-for (JsonNode record : site.api().get(path + from).path("records")) {
-ends.set(partition, record.path("offset").asLong() + 1);
-}
-}
-return ends;
-}
+    List<Long> endsOfRecords(String topic, List<Long> least) {
+        List<Long> ends = new ArrayList<>(least);
+        for (int partition = 0; partition < ends.size(); partition++) {
+            String path =
+                    "/topics/%s/partitions/%d/records?isolation=readUncommitted&offset=".formatted(topic, partition);
+            long from = Math.max(ends.get(partition), offsets(topic, "earliest").get(partition));
+            for (JsonNode record : site.api().get(path + from).path("records")) {
+                ends.set(partition, record.path("offset").asLong() + 1);
+            }
+        }
+        return ends;
+    }
 
-/** By topic, and then by partition. */
+    /** By topic, and then by partition. */
     Map<String, Map<Integer, Long>> committed(String group) {
         Map<String, Map<Integer, Long>> offsets = new TreeMap<>();
         for (JsonNode one : find("/groups/" + group + "/offsets").path("items")) {
