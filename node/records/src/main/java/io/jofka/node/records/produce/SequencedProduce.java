@@ -1,6 +1,5 @@
 package io.jofka.node.records.produce;
 
-import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
