@@ -1,5 +1,6 @@
 package io.jofka.node.links;
 
+import io.jofka.node.links.machine.CompactionLimit;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
@@ -68,7 +69,8 @@ public final class Links implements NodeFeature {
     private final CopyContext copying;
     private final long intervalMs;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
-    private boolean closed;
+    private final Map<TopicPartition, CompactionLimit> compactionLimits = new ConcurrentHashMap<>();
+ private boolean closed;
 
     private Links(FeatureContext node) {
         platform = node.platform();
@@ -93,6 +95,7 @@ public final class Links implements NodeFeature {
                         "jofka.links.copied.bytes",
                         "Bytes of batches that links have copied"));
         node.broker().addAppendCheck(this::rejection);
+ node.broker().limitCompaction(this::compactionLimit);
         platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));
         node.extensions()
                 .provide(
@@ -154,6 +157,19 @@ public final class Links implements NodeFeature {
                                         Fault.LEADER_NOT_AVAILABLE, "Topic '" + topic.name() + "' is being promoted.")
                                 : new ProduceOutcome.Rejected(
                                         Fault.POLICY_VIOLATION, LinkTables.readOnly(topic.name(), row) + ".")));
+    }
+
+    private long compactionLimit(TopicPartition partition, long end) {
+        ClusterImage image = context.platform().images().current();
+        Optional<Long> settingsMs = image.topic(partition.topicId()).flatMap(topic -> LinkTables.copy(image, topic)
+                .map(row -> LinkRows.completeUntilMs(LinkRows.progress(image, row.getLink()), topic.name())));
+        if (settingsMs.isEmpty()) {
+            compactionLimits.remove(partition);
+            return end;
+        }
+        long nowMs = platform.clock().wallMs();
+        CompactionLimit limit = compactionLimits.merge(partition, new CompactionLimit(0, end, nowMs), (old, _) -> old.after(settingsMs.get(), end, nowMs));
+        return Math.min(end, limit.offset());
     }
 
     private NodeReport report() {

@@ -269,6 +269,11 @@ public final class Broker {
         produce.add(check);
     }
 
+    /** @param limit maps a partition and the offset up to which it could be compacted to the offset up to which it may */
+    public void limitCompaction(ToLongBiFunction<TopicPartition, Long> limit) {
+        housekeeper.limitCompaction(limit);
+    }
+
     /** How many batches this node has appended as a leader. */
     public long appendedBatches() {
         return metrics.producedBatches.sum();

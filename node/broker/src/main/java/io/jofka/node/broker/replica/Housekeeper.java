@@ -1,5 +1,6 @@
 package io.jofka.node.broker.replica;
 
+import java.util.function.ToLongBiFunction;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
@@ -48,8 +49,9 @@ final class Housekeeper implements AutoCloseable {
     /** Signals shutdown to the periodic tasks. They are not interrupted: an interrupt would close the files they work on. */
     private final CountDownLatch ending = new CountDownLatch(1);
 
-    Housekeeper(
-            Supplier<List<LeaderReplica>> partitions,
+    private volatile ToLongBiFunction<TopicPartition, Long> compactionLimit = (_, end) -> end;
+
+ Housekeeper( Supplier<List<LeaderReplica>> partitions,
             FollowerReplicas followers,
             BrokerContext context,
             IsolationCheck isolation,
@@ -60,6 +62,10 @@ final class Housekeeper implements AutoCloseable {
         this.context = context;
         this.config = context.config();
         this.earlyExpiry = new EarlyExpiryMonitor(context, config.retentionMs(), metrics.expiredRecords);
+    }
+
+    void limitCompaction(ToLongBiFunction<TopicPartition, Long> limit) {
+        compactionLimit = limit;
     }
 
     void start() {
@@ -242,7 +248,7 @@ final class Housekeeper implements AutoCloseable {
             return 0;
         }
         log.integrity().purgeOnlyBelow(othersCompactedTo);
-        long bound = Math.min(endOffset, context.heldFrom(partition));
+        long bound = Math.min(compactionLimit.applyAsLong(partition, endOffset), context.heldFrom(partition));
         return log.compact(nowMs, bound, () -> isEnding() || context.heldFrom(partition) < bound);
     }
 

@@ -44,6 +44,14 @@ final class CopyMachineTest {
     }
 
     @Test
+    void onlyRecordsFromBeforeTheLastSettingsAreCompacted() {
+        CompactionLimit limit = new CompactionLimit(0, 10, 100);
+        assertThat(limit.after(99, 20, 110).offset(), is(0L));
+        assertThat(limit.after(105, 20, 110).offset(), is(10L));
+        assertThat(limit.after(105, 20, 110).after(105, 30, 120).offset(), is(10L));
+    }
+
+    @Test
     void anOwnLogIsAdoptedIfTheSourceHasItsLastBatch() {
         CopyMachine machine = adopting();
         assertThat(machine.request(), is(9L));
