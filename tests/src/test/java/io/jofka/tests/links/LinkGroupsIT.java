@@ -378,7 +378,6 @@ class LinkGroupsIT {
         west.cli("link delete replaced").ok();
 
         theWayBackReplacesTheSecondVersion(subject);
-        failOver(east, "replaced");
     }
 
     private static void theWayBackReplacesTheSecondVersion(String subject) throws IOException {
@@ -403,6 +402,15 @@ class LinkGroupsIT {
         assertThat(
                 east.node.api().get("//schemas/ids/" + lostId + "/subjects").text(),
                 containsString("replaced-value.lost-" + lostId));
+        failOver(east, "replaced");
+
+        east.cli("config set --topic replaced schema.value=full").ok();
+        east.node
+                .api()
+                .post(
+                        "/topics/replaced/records",
+                        "{\"records\":[{\"value\":\"AAAA\",\"valueSchemaId\":" + lostId + "}]}")
+                .orFail();
     }
 
     @Test

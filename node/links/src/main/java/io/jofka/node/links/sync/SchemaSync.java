@@ -1,7 +1,6 @@
 package io.jofka.node.links.sync;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.api.RegistryReader;
 import io.jofka.api.model.Finding;
@@ -14,6 +13,7 @@ import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.machine.SchemaCopy;
 import io.jofka.node.registry.machine.SchemaCopy.Policy;
+import io.jofka.node.registry.proto.StoredVersion;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -61,6 +61,7 @@ final class SchemaSync {
             RegistryState here = context.schemas().reads().awaitLatestState();
             int maxId = reader.maxId(highestId);
             readBytes = 0;
+            highestId = 0;
             ObjectNode content = JSON.createObjectNode();
             Set<String> subjects = reader.subjects();
             subjects.add(RegistryState.GLOBAL);
@@ -76,11 +77,6 @@ final class SchemaSync {
                     reader.unsupported().add("the subject " + subject + ": " + e.getMessage());
                 }
             }
-            highestId = content.path("versions")
-                    .valueStream()
-                    .mapToInt(one -> one.path("id").asInt())
-                    .max()
-                    .orElse(0);
             int issued = Math.max(highestId, reader.maxId(highestId));
             int reserved = link.getHasReservedIds()
                     ? 0
@@ -88,11 +84,10 @@ final class SchemaSync {
             Policy mirroring = link.getAdopt() ? Policy.LINK_ADOPTS : Policy.LINK_MIRRORS;
             Policy policy = LinkRows.mirrors(context.image(), link) ? mirroring : Policy.LINK_ADDS;
             SchemaCopy.Plan plan = plan(link, here, content.put("maxId", issued), policy, subjects, reserved);
-            plan.changes().forEach(change -> report.changes().add(change.text()));
-            report.findings().addAll(plan.findings());
-            reader.unsupported()
-                    .forEach(what ->
-                            report.findings().add(Finding.note(SchemaCopy.UNSUPPORTED, "", "Cannot copy " + what, "")));
+            report.add(new Report(plan.texts(), plan.findings()));
+            for (String what : reader.unsupported()) {
+                report.findings().add(Finding.note(SchemaCopy.UNSUPPORTED, "", "Cannot copy " + what, ""));
+            }
             if (!dryRun) {
                 context.schemas().apply(plan);
                 if (reserved > 0 && plan.result().maxId() >= reserved) {
@@ -107,9 +102,8 @@ final class SchemaSync {
                 scannedMs = context.wallMs();
             }
         } catch (RegistryError e) {
-            report.findings()
-                    .add(Finding.error(
-                            "schemas-not-stored", "", "The schemas cannot be copied: " + e.getMessage(), ""));
+            String message = "The schemas cannot be copied: " + e.getMessage();
+            report.findings().add(Finding.error("schemas-not-stored", "", message, ""));
         }
         last = List.copyOf(report.findings());
         return report;
@@ -119,34 +113,32 @@ final class SchemaSync {
     private void read(RegistryReader reader, RegistryState here, String subject, ObjectNode content) {
         boolean isEqual = false;
         boolean hasProbed = !compared.contains(subject);
-        for (var one : (subject.isEmpty()
-                        ? Map.<Integer, Boolean>of()
-                        : reader.versions(subject).descendingMap())
-                .entrySet()) {
-            var own = here.version(subject, one.getKey(), true);
-            ArrayNode versions = content.withArray("versions");
-            if (isEqual
-                    && own.isPresent()
-                    && own.get().getDeleted() == one.getValue()
-                    && !own.get().getOrigin().isEmpty()) {
-                ObjectNode known = versions.addObject()
-                        .put("subject", subject)
-                        .put("version", one.getKey())
-                        .put("id", own.get().getId())
-                        .put("deleted", one.getValue());
-                here.requireSchema(own.get().getId())
-                        .getReferencesList()
-                        .forEach(to -> known.withArray("references")
-                                .addObject()
-                                .put("name", to.getName())
-                                .put("subject", to.getSubject())
-                                .put("version", to.getVersion()));
+        var numbers = subject.isEmpty()
+                ? Map.<Integer, Boolean>of()
+                : reader.versions(subject).descendingMap();
+        for (int number : numbers.keySet()) {
+            boolean isDeleted = numbers.getOrDefault(number, false);
+            StoredVersion own = here.version(subject, number, true).orElse(StoredVersion.getDefaultInstance());
+            if (isEqual && own.getDeleted() == isDeleted && !own.getOrigin().isEmpty()) {
+                var references = here.requireSchema(own.getId()).getReferencesList().stream()
+                        .map(to ->
+                                Map.of("name", to.getName(), "subject", to.getSubject(), "version", to.getVersion()));
+                Map<String, Object> known = Map.of(
+                        "subject",
+                        subject,
+                        "version",
+                        number,
+                        "id",
+                        own.getId(),
+                        "deleted",
+                        isDeleted,
+                        "references",
+                        references.toList());
+                add(known, content);
             } else {
-                int id = add(reader.version(subject, one.getKey(), one.getValue()), content)
-                        .path("id")
-                        .asInt();
-                isEqual |= !hasProbed && own.isPresent() && own.get().getId() == id;
-                hasProbed |= own.isPresent();
+                int id = add(reader.version(subject, number, isDeleted), content);
+                isEqual |= !hasProbed && id > 0 && own.getId() == id;
+                hasProbed |= own.getId() > 0;
             }
         }
         Map<String, Object> level = new HashMap<>(reader.config(subject));
@@ -154,7 +146,8 @@ final class SchemaSync {
         content.withArray("settings").addObject().put("subject", subject).set("values", JSON.valueToTree(level));
     }
 
-    private ObjectNode add(Map<String, Object> version, ObjectNode content) {
+    /** Returns its id; 0 if it is empty. */
+    private int add(Map<String, Object> version, ObjectNode content) {
         ObjectNode json = JSON.valueToTree(version);
         readBytes += json.toString().length();
         if (readBytes > 2 * context.schemas().maxBytes()) {
@@ -162,7 +155,8 @@ final class SchemaSync {
         } else if (!json.isEmpty()) {
             content.withArray("versions").add(json);
         }
-        return json;
+        highestId = Math.max(highestId, json.path("id").asInt());
+        return json.path("id").asInt();
     }
 
     /** Copies one schema with all that it references. A wrong id costs the source one request. */
@@ -180,7 +174,8 @@ final class SchemaSync {
                     && seen.add(number + subject)) {
                 Map<String, Object> version =
                         reader.version(subject, number, reader.versions(subject).getOrDefault(number, false));
-                subjects.add(add(version, content).path("subject").asText());
+                add(version, content);
+                subjects.add(subject);
                 open.addAll(RegistryReader.items(version.getOrDefault("references", List.of())));
             }
         }
@@ -196,11 +191,7 @@ final class SchemaSync {
         var selected = subjects.stream()
                 .map(name -> new SchemaCopy.Subject(name, name, false))
                 .toList();
-        return SchemaCopy.plan(
-                here,
-                source,
-                policy,
-                new SchemaCopy.Scope(selected, reserved, Map.of()),
-                context.schemas().maxBytes());
+        var scope = new SchemaCopy.Scope(selected, reserved, Map.of());
+        return SchemaCopy.plan(here, source, policy, scope, context.schemas().maxBytes());
     }
 }

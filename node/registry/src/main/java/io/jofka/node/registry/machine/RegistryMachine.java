@@ -39,13 +39,15 @@ public final class RegistryMachine {
         return state;
     }
 
-    /** Throws unless the command is carried out. */
+    /** Decides a command of an import, and throws unless it is carried out. */
     public void require(RegistryCommand command) {
         RegistryReply reply = decide(command);
-        if (reply.getStatus() != RegistryReply.Status.DONE) {
-            throw reply.getErrorCode() == 0
-                    ? RegistryError.invalidSchema("a reference is missing.")
-                    : new RegistryError(reply.getErrorCode(), reply.getMessage());
+        if (reply.getStatus() == RegistryReply.Status.STALE) {
+            throw RegistryError.notPermitted(
+                    "What version " + command.getAdd().getVersion().getNumber() + " of subject '" + command.getSubject()
+                            + "' references is another schema here.");
+        } else if (reply.getStatus() != RegistryReply.Status.DONE) {
+            throw new RegistryError(reply.getErrorCode(), reply.getMessage());
         }
     }
 

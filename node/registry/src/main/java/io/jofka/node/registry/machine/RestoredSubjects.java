@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects the subjects of a saved registry that some topics need. Pure. */
@@ -58,11 +57,8 @@ public final class RestoredSubjects {
                                         .limit(1)
                                 : origins.stream().filter(mayAdd))
                         .forEach(name -> selected.add(new SchemaCopy.Subject(name, name, false))));
-        var retired = all
-                ? saved.retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))
-                : uses.retired();
         var source = new SchemaCopy.Source(saved, "", Set.of(), List.of());
-        var scope = new SchemaCopy.Scope(selected, all ? saved.maxId() : 0, retired);
+        var scope = all ? SchemaCopy.Scope.withIds(selected, saved) : new SchemaCopy.Scope(selected, 0, uses.retired());
         return SchemaCopy.plan(new RegistryState(own), source, SchemaCopy.Policy.RESTORE, scope, Long.MAX_VALUE);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Compares this registry with another, and plans what an import, a restore or a link changes. Pure. */
 public final class SchemaCopy {
@@ -67,13 +67,25 @@ public final class SchemaCopy {
     public record Subject(String there, String here, boolean revives) {}
 
     /** What is copied, besides the versions that it references. No id up to {@code maxId} is issued here afterwards. */
-    public record Scope(List<Subject> subjects, int maxId, Map<Integer, RetiredId> retired) {}
+    public record Scope(List<Subject> subjects, int maxId, Map<Integer, RetiredId> retired) {
+        /** With all ids that a registry has issued. */
+        public static Scope withIds(List<Subject> subjects, RegistryState of) {
+            return new Scope(
+                    subjects,
+                    of.maxId(),
+                    of.retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        }
+    }
 
     /** A sentence, its command, and the rows that the command changes after those before it. */
     public record Change(String text, RegistryCommand command, Map<String, Optional<ByteString>> rows) {}
 
     /** With the registry after all changes. */
     public record Plan(List<Change> changes, List<Finding> findings, RegistryState result) {
+        public List<String> texts() {
+            return changes.stream().map(Change::text).toList();
+        }
+
         public List<RegistryCommand> added() {
             return changes.stream()
                     .map(Change::command)
@@ -157,10 +169,9 @@ public final class SchemaCopy {
         if (!visited.add(new RegistryState.Usage(subject, version))) {
             return;
         } else if (policy != Policy.RESTORE || !here.hasSchema(id)) {
-            there.requireSchema(id)
-                    .getReferencesList()
-                    .forEach(to ->
-                            copyVersion(to.getSubject(), there.requireVersion(to.getSubject(), to.getVersion(), true)));
+            for (var to : there.requireSchema(id).getReferencesList()) {
+                copyVersion(to.getSubject(), there.requireVersion(to.getSubject(), to.getVersion(), true));
+            }
         }
         String what = "version " + version.getNumber() + " of " + subject;
         StoredVersion wanted = policy == Policy.RESTORE
@@ -172,22 +183,18 @@ public final class SchemaCopy {
             if (own != null && isLink()) {
                 makeRoom(subject, own, id);
             }
-            add("Add " + what + " with the id " + id + ".", subject, wanted);
+            change("Add " + what + " with the id " + id + ".", addition(subject, wanted));
         } else if (own.getDeleted() != version.getDeleted()
                 && (isLink() ? mirrors : own.getDeleted() && revives.getOrDefault(subject, false))) {
-            add((own.getDeleted() ? "Undelete " : "Soft-delete ") + what + ".", subject, wanted);
+            change((own.getDeleted() ? "Undelete " : "Soft-delete ") + what + ".", addition(subject, wanted));
         } else {
             // also compares the schemas
             boolean marks = isLink() && (own.getOrigin().isEmpty() || policy == Policy.LINK_ADOPTS);
-            add(
-                    "Mark " + what + " as a copy.",
-                    subject,
-                    marks ? own.toBuilder().setOrigin(source.origin()).build() : own);
+            StoredVersion marked = own.toBuilder().setOrigin(source.origin()).build();
+            change("Mark " + what + " as a copy.", addition(subject, marks ? marked : own));
             if (own.getDeleted() != version.getDeleted() && revives.containsKey(subject)) {
-                keep(
-                        subject,
-                        what + " is "
-                                + (own.getDeleted() ? "soft-deleted here, but live" : "live here, but soft-deleted"));
+                String states = own.getDeleted() ? "soft-deleted here, but live" : "live here, but soft-deleted";
+                keep(subject, what + " is " + states);
             }
         }
     }
@@ -208,14 +215,10 @@ public final class SchemaCopy {
     }
 
     private void move(String subject, StoredVersion own, boolean deleted) {
-        change(
-                "Move version " + own.getNumber() + " of " + subject + " to " + RegistryState.lost(subject, own.getId())
-                        + ", since the source has " + (deleted ? "deleted it." : "another."),
-                in(subject)
-                        .setMove(MoveVersion.newBuilder()
-                                .setNumber(own.getNumber())
-                                .setId(own.getId())
-                                .setDeleted(deleted)));
+        var move = MoveVersion.newBuilder().setNumber(own.getNumber()).setId(own.getId());
+        String what = own.getNumber() + " of " + subject + " to " + RegistryState.lost(subject, own.getId());
+        String why = ", since the source has " + (deleted ? "deleted it." : "another.");
+        change("Move version " + what + why, in(subject).setMove(move.setDeleted(deleted)));
     }
 
     private void followDeletions(String subject) {
@@ -276,13 +279,10 @@ public final class SchemaCopy {
             }
         });
         String mode = config.getValuesOrDefault("mode", "");
-        change(
-                "Add the settings of " + (name.isEmpty() ? "the registry" : name) + ".",
-                in(name).setConfig(config.removeValues("mode")));
+        String whose = " of " + (name.isEmpty() ? "the registry." : name + ".");
+        change("Add the settings" + whose, in(name).setConfig(config.removeValues("mode")));
         if (!mode.isEmpty()) {
-            change(
-                    "Set the mode " + mode + ".",
-                    in(name).setMode(SetMode.newBuilder().setMode(mode)));
+            change("Set the mode" + whose, in(name).setMode(SetMode.newBuilder().setMode(mode)));
         }
     }
 
@@ -298,61 +298,39 @@ public final class SchemaCopy {
     }
 
     private void keep(String subject, String difference) {
-        String message = "Unchanged: " + difference + " in the source.";
-        findings.add(
-                isIntact
-                        ? Finding.note("schema-held-back", subject, message, "")
-                        : Finding.note(
-                                "schema-source-lost",
-                                subject,
-                                message,
-                                "The source's registry seems to have lost schemas. Restore it."));
+        String code = isIntact ? "schema-held-back" : "schema-source-lost";
+        String remedy = isIntact ? "" : "The source's registry seems to have lost schemas. Restore it.";
+        findings.add(Finding.note(code, subject, "Unchanged: " + difference + " in the source.", remedy));
     }
 
     private RegistryCommand.Builder addition(String subject, StoredVersion version) {
-        StoredSchema schema = there.requireSchema(version.getId());
+        StoredSchema.Builder schema = there.requireSchema(version.getId()).toBuilder();
+        AddVersion.Builder add = AddVersion.newBuilder().setVersion(version).setAsSaved(policy == Policy.RESTORE);
         return in(subject)
-                .setAdd(AddVersion.newBuilder()
-                        .setSchema(
-                                source.withoutGuid().contains(version.getId())
-                                        ? schema.toBuilder().clearGuid().build()
-                                        : schema)
-                        .setVersion(version)
-                        .setAsSaved(policy == Policy.RESTORE));
-    }
-
-    private void add(String text, String subject, StoredVersion version) {
-        change(
-                text,
-                addition(subject, version),
-                error -> policy.rejection(subject, version.getNumber(), version.getId(), error));
-    }
-
-    private void change(String text, RegistryCommand.Builder command) {
-        change(
-                text,
-                command,
-                error ->
-                        Finding.error("schema-conflict", command.getSubject(), String.valueOf(error.getMessage()), ""));
+                .setAdd(add.setSchema(source.withoutGuid().contains(version.getId()) ? schema.clearGuid() : schema));
     }
 
     /** The rules of the registry decide. A command that changes no row is left out. */
-    private void change(String text, RegistryCommand.Builder command, Function<RegistryError, Finding> rejection) {
+    private void change(String text, RegistryCommand.Builder command) {
         RegistryMachine machine = new RegistryMachine(here, maxBytes);
-        RegistryReply reply = machine.decide(command.build());
-        if (reply.getStatus() == RegistryReply.Status.STALE) {
-            findings.add(rejection.apply(RegistryError.notPermitted(
-                    "What version " + command.getAdd().getVersion().getNumber() + " of subject '" + command.getSubject()
-                            + "' references is another schema here.")));
-        } else if (reply.getStatus() != RegistryReply.Status.DONE) {
-            findings.add(rejection.apply(new RegistryError(reply.getErrorCode(), reply.getMessage())));
-        } else if (!machine.rows().isEmpty()) {
+        try {
+            machine.require(command.build());
+        } catch (RegistryError e) {
+            StoredVersion version = command.getAdd().getVersion();
+            findings.add(
+                    command.hasAdd()
+                            ? policy.rejection(command.getSubject(), version.getNumber(), version.getId(), e)
+                            : Finding.error(
+                                    "schema-conflict", command.getSubject(), String.valueOf(e.getMessage()), ""));
+        }
+        if (!machine.rows().isEmpty()) {
             changes.add(new Change(text, command.build(), machine.rows()));
             here = machine.state();
         }
     }
 
-    private static RegistryCommand.Builder in(String subject) {
+    /** A command for a subject, whatever its mode is. */
+    public static RegistryCommand.Builder in(String subject) {
         return RegistryCommand.newBuilder().setSubject(subject).setImporting(true);
     }
 }

@@ -1,5 +1,7 @@
 package io.jofka.node.registry.rest;
 
+import static io.jofka.node.registry.machine.SchemaCopy.in;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.jofka.api.model.Finding;
@@ -20,8 +22,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Turns what another registry has into a value, and carries out plans. Thread-safe; blocks, and throws a {@link RegistryError}. */
 public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> changes, long maxBytes) {
@@ -40,7 +42,7 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
     public SchemaCopy.Source read(JsonNode saved, SchemaCopy.Policy policy, String origin, RegistryState known) {
         RegistryMachine machine = new RegistryMachine(EMPTY, Long.MAX_VALUE);
         List<Finding> unread = new ArrayList<>();
-        HashSet<Integer> withoutGuid = new HashSet<>();
+        Set<Integer> withoutGuid = new HashSet<>();
         Map<String, JsonNode> waiting = new LinkedHashMap<>();
         saved.path("versions").forEach(version -> waiting.put(name(version), version));
         while (!waiting.isEmpty()) {
@@ -125,30 +127,17 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
     public void apply(SchemaCopy.Plan plan) {
         for (SchemaCopy.Change change : plan.changes()) {
             RegistryCommand command = change.command();
-            var _ = switch (command.getChangeCase()) {
-                case ADD ->
-                    changes.get()
-                            .change(
-                                    "importSchema",
-                                    "version=" + command.getAdd().getVersion().getNumber(),
-                                    command);
+            int added = command.getAdd().getVersion().getNumber();
+            Map.Entry<String, String> audit = switch (command.getChangeCase()) {
+                case ADD -> Map.entry("importSchema", "version=" + added);
                 case MOVE ->
-                    changes.get()
-                            .change(
-                                    "deleteSchemaVersion",
-                                    "permanent=true version="
-                                            + command.getMove().getNumber(),
-                                    command);
-                case CONFIG ->
-                    changes.get().change("alterSchemaConfig", SettingRoutes.details(command.getConfig()), command);
+                    Map.entry("moveSchemaVersion", "id=" + command.getMove().getId());
+                case CONFIG -> Map.entry("alterSchemaConfig", SettingRoutes.details(command.getConfig()));
                 case MODE ->
-                    changes.get()
-                            .change(
-                                    "alterSchemaMode",
-                                    "mode=" + command.getMode().getMode(),
-                                    command);
-                default -> changes.get().change("reserveSchemaIds", "maxId=" + command.getMaxId(), command);
+                    Map.entry("alterSchemaMode", "mode=" + command.getMode().getMode());
+                default -> Map.entry("reserveSchemaIds", "maxId=" + command.getMaxId());
             };
+            var _ = changes.get().change(audit.getKey(), audit.getValue(), command);
         }
     }
 
@@ -162,29 +151,17 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
         }
         RegistryState here = reads.awaitLatestState();
         boolean revives = RegistryBodies.flag(call.body(), "revive").orElse(false) || !here.hasVersions(subject, false);
-        var retired = source.state().retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        var scope = new SchemaCopy.Scope(
-                List.of(new SchemaCopy.Subject(subject, subject, revives)),
-                source.state().maxId(),
-                retired);
+        var selected = List.of(new SchemaCopy.Subject(subject, subject, revives));
+        var scope = SchemaCopy.Scope.withIds(selected, source.state());
         SchemaCopy.Plan plan = SchemaCopy.plan(here, source, SchemaCopy.Policy.IMPORT, scope, maxBytes);
         plan.changes().forEach(change -> rights.require(change.command()));
         if (!call.flag("dryRun") && plan.findings().stream().noneMatch(Finding::blocks)) {
             apply(plan);
         }
+        var versions = plan.added().stream()
+                .map(one -> SchemaViews.subjectVersion(
+                        one.getSubject(), one.getAdd().getVersion().getNumber()));
         return Map.of(
-                "changes", plan.changes().stream().map(SchemaCopy.Change::text).toList(),
-                "versions",
-                        plan.added().stream()
-                                .map(one -> SchemaViews.subjectVersion(
-                                        one.getSubject(),
-                                        one.getAdd().getVersion().getNumber()))
-                                .toList(),
-                "findings", plan.findings(),
-                "revive", revives);
-    }
-
-    private static RegistryCommand.Builder in(String subject) {
-        return RegistryCommand.newBuilder().setSubject(subject).setImporting(true);
+                "changes", plan.texts(), "versions", versions.toList(), "findings", plan.findings(), "revive", revives);
     }
 }

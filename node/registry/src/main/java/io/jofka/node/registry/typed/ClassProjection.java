@@ -10,6 +10,7 @@ import io.jofka.node.registry.format.VersionPath;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -127,13 +128,14 @@ final class ClassProjection {
     }
 
     private static VersionPath conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.VersionMatch fit) {
-        return new VersionTree(
-                        catalog,
-                        schema.versions().stream()
-                                .filter(version ->
-                                        version.subject().equals(fit.version().subject()))
-                                .toList())
-                .path(schema.id, fit.version());
+        String subject = fit.version().subject();
+        List<Version> versions = new ArrayList<>(schema.versions());
+        versions.removeIf(version -> !version.subject().equals(subject));
+        if (schema.belongsToTopic && versions.stream().noneMatch(version -> version.id() == schema.id)) {
+            // a link has moved it out of the subject, so it is related to no other version
+            versions.add(new Version(subject, Integer.MAX_VALUE, schema.id, true, true, false, 0));
+        }
+        return new VersionTree(catalog, versions).path(schema.id, fit.version());
     }
 
     static ParsedSchema parsed(SchemasById catalog, Version version) {

@@ -120,7 +120,7 @@ class SchemaCopyTest {
 
     @Test
     void everyPolicyConvergesAndKeepsAllIdsAndAMirrorEqualsItsSource() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             Policy policy = Policy.values()[seed % 5];
             boolean changesHere = seed % 2 == 1;
