@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -38,10 +39,10 @@ public record RegistryReader(Function<String, Optional<Object>> get, Set<String>
     }
 
     /** Whether each version is soft-deleted, by number. In this order, a new version is not taken for a deleted one. */
-    public TreeMap<Integer, Boolean> versions(String subject) {
+    public NavigableMap<Integer, Boolean> versions(String subject) {
         List<String> all = names(path("/subjects", subject) + "/versions?deleted=true");
         Set<String> live = Set.copyOf(names(path("/subjects", subject) + "/versions"));
-        TreeMap<Integer, Boolean> versions = new TreeMap<>();
+        NavigableMap<Integer, Boolean> versions = new TreeMap<>();
         all.forEach(number -> versions.put(Integer.valueOf(number), !live.contains(number)));
         return versions;
     }
@@ -94,7 +95,7 @@ public record RegistryReader(Function<String, Optional<Object>> get, Set<String>
     }
 
     public static List<Object> items(Object json) {
-        return json instanceof Collection<?> items ? new ArrayList<>(items) : List.of();
+        return new ArrayList<>(json instanceof Collection<?> items ? items : List.of());
     }
 
     public static String path(String root, String subject) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -198,6 +199,30 @@ class MovingSchemasIT {
             }
             cli.run(line).ok();
             assertThat(registry(target), is(registry(source)));
+        }
+    }
+
+    @Test
+    void aSubjectThatNeedsSeveralRequestsIsImportedAndRevivedWhole() throws IOException {
+        String numbers = IntStream.rangeClosed(1, 105).boxed().toList().toString();
+        try (TestNode target = TestNode.start("moving-long");
+                ScriptedServer other = new ScriptedServer(request -> {
+                    String path = request.target().split("\\?", 2)[0];
+                    String number = path.substring(path.lastIndexOf('/') + 1);
+                    if (path.startsWith("/subjects/long/versions/")) {
+                        return answer(200, "{'version':" + number + ",'id':1,'schema':'\\'int\\''}");
+                    }
+                    return path.startsWith("/subjects")
+                            ? answer(200, number.equals("versions") ? numbers : "['long']")
+                            : answer(404, "{}");
+                })) {
+            EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
+            for (int round = 0; round < 2; round++) {
+                String summary = cli.run("import registry --from " + other.address()).ok();
+                assertThat(summary, is("Imported 105 schema versions of 1 subject.\n"));
+                assertThat(target.api().get("//subjects/long/versions").json().size(), is(105));
+                cli.run("schema delete long").ok();
+            }
         }
     }
 

@@ -123,7 +123,7 @@ public final class RegistryImport {
 
     /** A part includes all that its versions reference. */
     private Plan send(Nodes to, Map<String, Object> part, boolean isDryRun) {
-        List<Object> names = RegistryReader.items(part.getOrDefault("versions", new ArrayList<>()));
+        List<Object> names = RegistryReader.items(part.getOrDefault("versions", List.of()));
         for (int i = 0; i < names.size(); i++) {
             RegistryReader.items(versions.getOrDefault(names.get(i), Map.of()).getOrDefault("references", List.of()))
                     .stream()
