@@ -218,7 +218,8 @@ class MovingSchemasIT {
                 })) {
             EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
             for (int round = 0; round < 2; round++) {
-                String summary = cli.run("import registry --from " + other.address()).ok();
+                String summary =
+                        cli.run("import registry --from " + other.address()).ok();
                 assertThat(summary, is("Imported 105 schema versions of 1 subject.\n"));
                 assertThat(target.api().get("//subjects/long/versions").json().size(), is(105));
                 cli.run("schema delete long").ok();
