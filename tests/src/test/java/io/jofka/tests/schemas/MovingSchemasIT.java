@@ -214,7 +214,7 @@ class MovingSchemasIT {
                     }
                     return path.startsWith("/subjects")
                             ? answer(200, number.equals("versions") ? numbers : "['long']")
-                            : answer(404, "{}");
+                            : answer(404, "{'error_code':404,'message':'Not found'}");
                 })) {
             EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
             for (int round = 0; round < 2; round++) {
