@@ -234,6 +234,18 @@ final class ClusterServicesTest {
     }
 
     @Test
+    void aRequestThatRetriesUntilItsTimeoutOutlastsTheUsualWaitForALeader() {
+        ProduceOptions options = new ProduceOptions(Acks.ALL, 30_000, true).retryingUntilTimeout();
+        images.leaders(2);
+        link.failures.add(new Network.NoResponse("broken"));
+        link.failures.add(new Network.Unreachable("down"));
+        images.whenWaitedFor(() -> images.clock.advanceMs(20_000));
+        assertThat(
+                node.produce().produce(LedByTwo.partition(0), batch(7), options).join(),
+                instanceOf(ProduceOutcome.Appended.class));
+    }
+
+    @Test
     void aLeaderThatCannotBeReachedIsTriedAgain() {
         images.leaders(2);
         link.failures.add(new Network.Unreachable("down"));
