@@ -1,6 +1,5 @@
 package io.jofka.node.links;
 
-import io.jofka.node.links.machine.CompactionLimit;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
@@ -11,6 +10,7 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.copy.Copier;
 import io.jofka.node.links.copy.CopyContext;
 import io.jofka.node.links.kafka.Sources;
+import io.jofka.node.links.machine.CompactionLimit;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.rest.LinksResource;
@@ -70,7 +70,7 @@ public final class Links implements NodeFeature {
     private final long intervalMs;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Map<TopicPartition, CompactionLimit> compactionLimits = new ConcurrentHashMap<>();
- private boolean closed;
+    private boolean closed;
 
     private Links(FeatureContext node) {
         platform = node.platform();
@@ -95,7 +95,7 @@ public final class Links implements NodeFeature {
                         "jofka.links.copied.bytes",
                         "Bytes of batches that links have copied"));
         node.broker().addAppendCheck(this::rejection);
- node.broker().limitCompaction(this::compactionLimit);
+        node.broker().limitCompaction(this::compactionLimit);
         platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));
         node.extensions()
                 .provide(
@@ -161,14 +161,16 @@ public final class Links implements NodeFeature {
 
     private long compactionLimit(TopicPartition partition, long end) {
         ClusterImage image = context.platform().images().current();
-        Optional<Long> settingsMs = image.topic(partition.topicId()).flatMap(topic -> LinkTables.copy(image, topic)
-                .map(row -> LinkRows.completeUntilMs(LinkRows.progress(image, row.getLink()), topic.name())));
+        Optional<Long> settingsMs = image.topic(partition.topicId())
+                .flatMap(topic -> LinkTables.copy(image, topic)
+                        .map(row -> LinkRows.completeUntilMs(LinkRows.progress(image, row.getLink()), topic.name())));
         if (settingsMs.isEmpty()) {
             compactionLimits.remove(partition);
             return end;
         }
         long nowMs = platform.clock().wallMs();
-        CompactionLimit limit = compactionLimits.merge(partition, new CompactionLimit(0, end, nowMs), (old, _) -> old.after(settingsMs.get(), end, nowMs));
+        CompactionLimit limit = compactionLimits.merge(
+                partition, new CompactionLimit(0, end, nowMs), (old, _) -> old.after(settingsMs.get(), end, nowMs));
         return Math.min(end, limit.offset());
     }
 

@@ -1,6 +1,5 @@
 package io.jofka.node.broker.replica;
 
-import java.util.function.ToLongBiFunction;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 
 /**
  * Periodic work on all partitions: deadlines of appends, lag of followers, retention with producer expiry and
@@ -51,7 +51,8 @@ final class Housekeeper implements AutoCloseable {
 
     private volatile ToLongBiFunction<TopicPartition, Long> compactionLimit = (_, end) -> end;
 
- Housekeeper( Supplier<List<LeaderReplica>> partitions,
+    Housekeeper(
+            Supplier<List<LeaderReplica>> partitions,
             FollowerReplicas followers,
             BrokerContext context,
             IsolationCheck isolation,

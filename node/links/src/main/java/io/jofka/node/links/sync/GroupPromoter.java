@@ -30,7 +30,8 @@ record GroupPromoter(LinkContext context, LinkRow link, List<String> patterns, S
      * @param announcement empty for a dry run
      */
     Report attempt(Optional<Announcement> announcement) {
-        GroupSync sync = new GroupSync(context, link, source, LinkRows.withPromoted(context.image(), link.getName()), true);
+        GroupSync sync =
+                new GroupSync(context, link, source, LinkRows.withPromoted(context.image(), link.getName()), true);
         Set<String> topics = sync.copies().keySet();
         List<SourceAdmin.Group> groups = source.groups(name -> Wildcards.matches(patterns, name));
         var offsets = PromotionCheck.within(topics, source.offsets(groups, false));
