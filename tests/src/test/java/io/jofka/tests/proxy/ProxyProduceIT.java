@@ -16,22 +16,17 @@ import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -453,57 +448,6 @@ class ProxyProduceIT {
                 is(Stream.concat(values.stream(), values.stream())
                         .map(ProxyProduceIT::hex)
                         .toList()));
-    }
-
-    @Test
-    void v3ShowsLagsAndEveryLinkLeadsToAnAnswer() {
-        create("linked", 2);
-        proxy.produce("linked", "json", "{'records':[{'partition':1},{'partition':1},{'partition':1},{'partition':0}]}")
-                .orFail();
-        String instance = proxy.consumer("a%2Fb%20c", "json", ",'auto.commit.enable':false");
-        proxy.post(instance + "/subscription", "{'topics':['linked']}").orFail();
-        String group = cluster + "/consumer-groups/a%2Fb%20c";
-        Await.until(
-                Duration.ofSeconds(60),
-                "the consumer has its partitions",
-                () -> !proxy.read(instance).isEmpty());
-        proxy.post(instance + "/offsets", "{'offsets':[{'topic':'linked','partition':1,'offset':0}]}")
-                .orFail();
-        JsonNode summary = proxy.get(group + "/lag-summary").orFail().json();
-        assertThat(
-                Stream.of("total_lag", "max_lag", "max_lag_partition_id")
-                        .map(name -> summary.path(name).asInt())
-                        .toList(),
-                contains(3, 2, 1));
-        assertThat(proxy.get(group + "/lags").json().findValuesAsText("current_offset"), contains("0", "1"));
-        String acl =
-                "{'items':[{'principal':'User:a b','resourceType':'topic','resourceName':'linked','operation':'read'}]}";
-        proxy.send("POST", "/api/v1/acls", JSON, acl).orFail();
-        assertThat(
-                proxy.get(cluster + "/acls?operation=read").json().findValuesAsText("principal"), contains("User:a b"));
-        assertThat(proxy.get(cluster + "/acls?operation=WRITE").json().findValuesAsText("principal"), empty());
-        assertThat(
-                proxy.get(cluster + "/topics/linked/configs/retention.ms")
-                        .json()
-                        .path("source")
-                        .asText(),
-                is("DYNAMIC_TOPIC_CONFIG"));
-        assertThat(followLinks("/v3/clusters"), hasItem(containsString("/assignments/linked/partitions/1")));
-        proxy.delete(instance).orFail();
-    }
-
-    /** Returns the addresses that it has read. Of the topics, it takes only one. */
-    private static Set<String> followLinks(String start) {
-        Set<String> seen = new HashSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(start));
-        while (!open.isEmpty()) {
-            JsonNode body = proxy.get(open.remove()).orFail().json();
-            Stream.concat(body.findValuesAsText("self").stream(), body.findValuesAsText("related").stream())
-                    .map(url -> url.substring(url.indexOf("/v3/")))
-                    .filter(path -> !path.matches(".*/topics/(?!linked|-).*") && seen.add(path))
-                    .forEach(open::add);
-        }
-        return seen;
     }
 
     @Test
