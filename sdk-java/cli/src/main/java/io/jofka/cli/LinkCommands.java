@@ -10,20 +10,13 @@ import io.jofka.api.model.LinkSpec;
 import io.jofka.api.model.LinkedTopic;
 import io.jofka.api.model.Promotion;
 import io.jofka.api.model.PromotionSpec;
-import io.jofka.sdk.Profile;
 import io.jofka.sdk.admin.LinkAdmin;
-import io.jofka.sdk.http.HttpRequest;
-import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -269,33 +262,7 @@ final class LinkCommands {
                             description = "The REST address of the source, or a profile with a login for it.")
                     String from)
             throws IOException {
-        LinkInfo link = links().get(name);
-        if (!link.errors().isEmpty() && link.topics().stream().anyMatch(topic -> topic.lag() == null)) {
-            throw new StoppedException(
-                    ExitCode.UNREACHABLE,
-                    "the link cannot tell what only its source has. " + String.join(" ", link.errors()),
-                    null);
-        }
-        List<LinkedTopic> lost = link.topics().stream()
-                .filter(topic -> topic.sourceOnly() != null)
-                .toList();
-        Connection connection = new Connection(from.contains("://") ? from : "", "", "", Optional.empty());
-        try (Nodes source = Main.nodes(connection
-                .with(from.contains("://") ? Profile.NONE : Profile.read(from))
-                .timeout(main.timeout()))) {
-            for (LinkedTopic topic : lost) {
-                Path file = Files.createDirectories(directory).resolve(topic.name() + ".jsonl");
-                Path partial = file.resolveSibling(topic.name() + ".partial");
-                try (InputStream records = source.open(HttpRequest.get("/api/v1/topics/" + topic.name()
-                        + "/records/file?type=json&raw=true&records=" + topic.sourceOnly()))) {
-                    Files.copy(records, partial, StandardCopyOption.REPLACE_EXISTING);
-                }
-                Files.move(partial, file);
-                main.out().printMessage("Saved " + file + ". " + topic.detail());
-            }
-        }
-        print("", lost.isEmpty() ? List.of("The source has no records that this cluster lacks.") : List.of());
-    }
+        new LostRecords(main, links().get(name)).save(from, directory); }
 
     @Command(description = "Delete a link whose topics are promoted or deleted.")
     void delete(@Parameters(paramLabel = "NAME") String name) {

@@ -19,6 +19,7 @@ final class Examples {
             "decommissionNode",
             "getDecommission",
             "cancelReassignment",
+            "getV3Reassignment",
             "disturbLink",
             "healLink");
 
@@ -136,6 +137,8 @@ final class Examples {
                 "",
                 "{'moves':[{'topic':'moved','partition':0,'replicas':[" + nodes + "]}],'throttleBytesPerSecond':1024}");
         if (nodes > 1) {
+            String cluster = send("listV3Clusters", "", "").at("/data/0/cluster_id").asText();
+            send("getV3Reassignment", "topic=moved cluster=" + cluster, "");
             send("cancelReassignment", "topic=moved", "");
             election();
         }

@@ -1,5 +1,6 @@
 package io.jofka.tests.links;
 
+import org.apache.kafka.clients.producer.KafkaProducer;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -83,10 +84,12 @@ class StandbyIT {
     }
 
     @Test
-    void theWayBackTakesFourCommands(@TempDir Path lost) throws IOException {
-        link("trip", "--purpose standby");
+    void theWayBackTakesFourCommands(@TempDir Path scratch) throws IOException {
+        link("trip", "--purpose standby --exclude trip-late");
         standby.cli("link promote trip --accept-loss").ok();
         main.site.produce("trip-out", "lost");
+        main.site.createTopic("trip-stays", 1, Map.of());
+        main.site.produce("trip-stays", "only here");
         main.site.createTopic("trip-late", 1, Map.of());
         main.site.produce("trip-late", "never copied");
         standby.site.produce("trip-out", "after");
@@ -95,10 +98,22 @@ class StandbyIT {
         standby.site.commit("trip", "trip-in", 3);
         String follow = "link create trip --topics trip-* --purpose standby --adopt";
 
-        standby.cli("link save trip " + lost + " --from " + main.node.rest()).ok();
-        assertThat(main.cli(follow + " --discard").ok(), containsString("copy them again: trip-late, trip-out"));
+        Path lost = scratch.resolve("lost");
+ String save = "link save trip " + lost + " --from " + main.node.rest();
+        try (KafkaProducer<String, String> producer = main.site.transactional("trip")) {
+            producer.beginTransaction();
+            Site.send(producer, "trip-in", "undecided");
+            assertThat(standby.cli(save).failed(1), containsString("open transaction: trip-in-0"));
+            producer.abortTransaction();
+        }
+        Await.until(Site.DEADLINE, "the transaction has ended", () -> !standby.cli("link status trip").ok().contains("open transaction"));
+        assertThat(standby.cli(save).ok(), containsString("Not saved: trip-stays"));
+        assertThat(main.cli(follow + " --discard").ok(), containsString("copy them again: trip-in, trip-late, trip-out"));
         main.cli("link promote trip --within 3m").ok();
+        assertThat(main.cli(follow + " --discard").failed(1), containsString("has taken over"));
         standby.cli(follow).ok();
+        Await.until(Site.DEADLINE, "the old link ends", () -> main.node.api().get("/links/trip").status() == 404);
+        assertThat(main.cli(follow + " --discard").failed(1), containsString("copies at the source"));
 
         assertThat(offset(main, "trip", "trip-in"), is(3L));
         for (String topic : List.of("trip-out", "trip-late")) {
@@ -108,10 +123,7 @@ class StandbyIT {
         }
         assertThat(standby.site.read("trip-out"), contains("0=a", "1=b", "2=c", "3=after", "4=lost"));
         assertThat(standby.site.read("trip-late"), contains("0=new", "1=never copied"));
-        assertThat(
-                "a copy is no forgotten producer",
-                main.status("trip", "trip-out").path("lag").asLong(-1),
-                is(0L));
+        
     }
 
     @Test

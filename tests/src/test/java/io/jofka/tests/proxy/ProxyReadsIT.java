@@ -91,7 +91,12 @@ class ProxyReadsIT {
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty()) {
-            JsonNode body = proxy.get(open.remove()).orFail().json();
+            String next = open.remove();
+            if (next.matches(".*/\\d+/reassignment")) {
+                assertThat("programs poll it until the move has ended", proxy.get(next).status(), is(404));
+                continue;
+            }
+            JsonNode body = proxy.get(next).orFail().json();
             Stream.concat(body.findValuesAsText("self").stream(), body.findValuesAsText("related").stream())
                     .map(url -> url.substring(url.indexOf("/v3/")))
                     .filter(path -> !path.matches(".*/topics/(?!linked|-).*") && seen.add(path))

@@ -1,5 +1,6 @@
 package io.jofka.node.proxy.v3;
 
+import java.util.Optional;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
 import io.jofka.node.access.AclOperation;
@@ -94,7 +95,7 @@ record V3Topics(Platform platform) {
                 "KafkaReassignment",
                 _ -> reassignments(platform.images().current().topics().stream()));
         routes.list("listV3TopicReassignments", "KafkaReassignment", call -> reassignments(Stream.of(find(call))));
-        routes.get("getV3Reassignment", call -> named(call).reassignment());
+        routes.get("getV3Reassignment", call -> Optional.of(named(call)).filter(partition -> partition.image().isMoving()).map(Named::reassignment).orElseThrow(V3Routes.notFound("reassignment of partition", call.address().get("partition"))));
     }
 
     private Stream<TopicImage> visible() {
