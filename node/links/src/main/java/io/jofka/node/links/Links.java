@@ -1,5 +1,6 @@
 package io.jofka.node.links;
 
+import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
@@ -38,7 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToDoubleFunction;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,30 +77,23 @@ public final class Links implements NodeFeature {
         platform = node.platform();
         intervalMs = node.settings().number(INTERVAL);
         Path directory = node.settings().path(DIRECTORY);
-        LinkTable table = new LinkTable(
+        var table = new LinkTable(
                 platform.images(), platform.metadata().tables(), platform.node().events());
         context = new LinkContext(
                 platform,
                 table,
                 new Sources(directory),
                 new GroupCalls(node.feature(Groups.class).coordinators()),
-                node.feature(Registry.class).imports());
+                node.feature(Registry.class).imports(),
+                this::report);
         context.schemas().reads().sources().add(new UnknownSchemas(context)::copy);
-        copying = new CopyContext(
-                platform,
-                node.broker(),
-                table,
-                directory,
-                Meters.counter(
-                        platform.node().metrics(),
-                        "jofka.links.copied.bytes",
-                        "Bytes of batches that links have copied"));
+        var metrics = platform.node().metrics();
+        var copied = Meters.counter(metrics, "jofka.links.copied.bytes", "Bytes of batches that links have copied");
+        copying = new CopyContext(platform, node.broker(), table, directory, copied);
         node.broker().addAppendCheck(this::rejection);
         node.broker().limitCompaction(this::compactionLimit);
         platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));
-        node.extensions()
-                .provide(
-                        LinkService.class, new LinkService(context, () -> NodeReports.collect(platform, this::report)));
+        node.extensions().provide(LinkService.class, new LinkService(context));
         registerGauges();
     }
 
@@ -107,40 +101,35 @@ public final class Links implements NodeFeature {
         gauge(
                 "jofka.links.lag.offsets",
                 "Offsets that the sources of links have and the copies lack",
-                all -> all.mapToLong(LinkSync.Figures::lagOffsets).sum());
+                () -> figures().mapToLong(LinkSync.Figures::lagOffsets).sum());
         gauge(
                 "jofka.links.lag.seconds",
                 "Time since every following copy last had all records and offsets of its source",
-                all -> all.mapToLong(LinkSync.Figures::lagMs).reduce(0, Math::max) / 1_000.0);
+                () -> figures().mapToLong(LinkSync.Figures::lagMs).reduce(0, Math::max) / 1_000.0);
         gauge(
                 "jofka.links.stopped.topics",
                 "Topics that a link selects and does not copy, because they are stopped or skipped",
-                all -> all.mapToLong(LinkSync.Figures::stoppedTopics).sum());
-        Meters.gauge(
-                platform.node().metrics(),
-                "jofka.links.errors",
-                "Errors that the status of links shows for this node",
-                running,
-                all -> all.values().stream()
-                        .mapToLong(one -> one.copier().report().getErrorsCount()
-                                + one.sync().findings().stream()
-                                        .filter(Finding::blocks)
-                                        .count())
-                        .sum());
+                () -> figures().mapToLong(LinkSync.Figures::stoppedTopics).sum());
+        gauge("jofka.links.errors", "Errors that the status of links shows for this node", this::errors);
         gauge(
                 "jofka.links.promoted.source.offsets",
                 "Offsets that the sources of links have got in promoted topics",
-                all -> all.mapToLong(LinkSync.Figures::promotedWrites).sum());
+                () -> figures().mapToLong(LinkSync.Figures::promotedWrites).sum());
     }
 
-    private void gauge(String name, String description, ToDoubleFunction<Stream<LinkSync.Figures>> value) {
-        Meters.gauge(
-                platform.node().metrics(),
-                name,
-                description,
-                running,
-                all -> value.applyAsDouble(
-                        all.values().stream().map(one -> one.sync().figures())));
+    private void gauge(String name, String description, DoubleSupplier value) {
+        Meters.gauge(platform.node().metrics(), name, description, this, _ -> value.getAsDouble());
+    }
+
+    private Stream<LinkSync.Figures> figures() {
+        return running.values().stream().map(one -> one.sync().figures());
+    }
+
+    private long errors() {
+        var findings = running.values().stream().flatMap(one -> one.sync().findings().stream());
+        var ofCopiers =
+                running.values().stream().mapToLong(one -> one.copier().report().getErrorsCount());
+        return ofCopiers.sum() + findings.filter(Finding::blocks).count();
     }
 
     /** The leader of a copy rejects producers anyway, but cannot tell them why. */
@@ -176,14 +165,12 @@ public final class Links implements NodeFeature {
 
     private NodeReport report() {
         NodeReport.Builder report = NodeReport.newBuilder();
-        running.forEach((name, link) -> report.putLinks(
-                name,
-                link.copier().report().toBuilder()
-                        .addAllFindings(link.sync().findings().stream()
-                                .map(NodeReports::row)
-                                .toList())
-                        .setIsCommitting(link.sync().isCommitting())
-                        .build()));
+        running.forEach((name, link) -> {
+            var one = link.copier().report().toBuilder()
+                    .setIsCommitting(link.sync().isCommitting());
+            link.sync().findings().forEach(finding -> one.addFindings(NodeReports.row(finding)));
+            report.putLinks(name, one.build());
+        });
         return report.build();
     }
 
@@ -207,12 +194,10 @@ public final class Links implements NodeFeature {
                 link.sync().start();
             }
         }
-        for (String name : Set.copyOf(running.keySet())) {
-            if (!links.contains(name)) {
-                Running link = Objects.requireNonNull(running.remove(name));
-                link.copier().close();
-                link.sync().close();
-            }
+        for (String name : Set.copyOf(Sets.difference(running.keySet(), links))) {
+            Running link = Objects.requireNonNull(running.remove(name));
+            link.copier().close();
+            link.sync().close();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.jofka.node.links.rest;
 
+import io.jofka.api.Units;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkList;
 import io.jofka.api.model.LinkPatch;
@@ -8,10 +10,15 @@ import io.jofka.api.model.LinkSpec;
 import io.jofka.api.model.Promotion;
 import io.jofka.api.model.PromotionSpec;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.sync.LinkService;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.resource.CurrentRequest;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.security.ChangeAudit;
@@ -32,17 +39,30 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Links and the promotion of their copies. */
 @Singleton
 @Path("/links")
 @Produces(MediaType.APPLICATION_JSON)
 public final class LinksResource {
+    private static final List<String> ALL = List.of("*");
+
+    /** It is part of a file name. */
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
+
+    private static final int MAX_PATTERNS = 1_000;
+    private static final int MAX_PATTERN_LENGTH = 249;
+    private static final int MAX_REPLICAS = 127;
+
     private final LinkService links;
     private final ChangeAudit audit;
 
@@ -60,11 +80,10 @@ public final class LinksResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public Response create(LinkSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
-        LinkRow link = LinkBodies.row(spec);
+        LinkRow link = row(spec);
         boolean discards = Boolean.TRUE.equals(spec.discard());
         if (dryRun) {
-            return Response.ok(withoutTimeLimit(() -> links.create(link, discards, true)))
-                    .build();
+            return Response.ok(call(() -> links.create(link, discards, true))).build();
         }
         String details = "topics=" + spec.topics() + " acls=" + link.getAcls() + " adopt=" + link.getAdopt()
                 + " discard=" + discards;
@@ -77,19 +96,17 @@ public final class LinksResource {
     @GET
     @Path("/{link}")
     public LinkInfo get(@PathParam("link") String link) {
-        return withoutTimeLimit(() -> links.get(link));
+        return call(() -> links.get(link));
     }
 
     @PATCH
     @Path("/{link}")
     @Consumes(MediaType.APPLICATION_JSON)
     public LinkInfo update(@PathParam("link") String link, LinkPatch patch) {
-        UnaryOperator<LinkRow.Builder> change = LinkBodies.change(patch);
-        return audited(
-                "updateLink",
-                link,
-                "paused=" + patch.paused() + " topics=" + patch.topics(),
-                () -> links.update(link, change, Boolean.FALSE.equals(patch.paused())));
+        UnaryOperator<LinkRow.Builder> change = change(patch);
+        String details = "paused=" + patch.paused() + " topics=" + patch.topics();
+        boolean retries = Boolean.FALSE.equals(patch.paused());
+        return audited("updateLink", link, details, () -> links.update(link, change, retries));
     }
 
     @DELETE
@@ -109,43 +126,141 @@ public final class LinksResource {
             PromotionSpec spec,
             @QueryParam("dryRun") @DefaultValue("false") boolean dryRun,
             @QueryParam("waitMs") @DefaultValue("30000") int waitMs) {
-        List<String> topics = LinkBodies.topics(Objects.requireNonNullElse(spec.topics(), LinkBodies.ALL));
+        List<String> topics = topics(Objects.requireNonNullElse(spec.topics(), ALL));
         boolean isRehearsal = Boolean.TRUE.equals(spec.rehearsal());
         boolean acceptsLoss = Boolean.TRUE.equals(spec.acceptLoss()) || isRehearsal;
-        Optional<List<String>> groups =
-                Optional.ofNullable(spec.groups()).map(given -> LinkBodies.promotedGroups(spec, given));
-        Supplier<Promotion> promotion = () -> groups.map(some -> links.promoteGroups(link, some, dryRun, waitMs))
-                .orElseGet(() -> links.promote(link, topics, acceptsLoss, isRehearsal, dryRun, waitMs));
-        String details = groups.map(some -> "groups=" + some)
-                .orElse((isRehearsal ? "rehearsal" : "acceptLoss=" + acceptsLoss) + " topics=" + topics);
-        return dryRun ? withoutTimeLimit(promotion) : audited("promoteLink", link, details, promotion);
+        List<String> groups = promotedGroups(spec, acceptsLoss);
+        Supplier<Promotion> promotion = () -> groups.isEmpty()
+                ? links.promoter(link, topics, dryRun).topics(acceptsLoss, isRehearsal, waitMs)
+                : links.promoter(link, groups, dryRun).groups(waitMs);
+        String mode = isRehearsal ? "rehearsal" : "acceptLoss=" + acceptsLoss;
+        String details = groups.isEmpty() ? mode + " topics=" + topics : "groups=" + groups;
+        return dryRun ? call(promotion) : audited("promoteLink", link, details, promotion);
     }
 
     @POST
     @Path("/{link}/reset")
     @Consumes(MediaType.APPLICATION_JSON)
     public LinkInfo reset(@PathParam("link") String link, LinkReset reset) {
-        List<String> topics = LinkBodies.topics(reset.topics());
+        List<String> topics = topics(reset.topics());
         return audited("resetLink", link, "topics=" + topics, () -> links.reset(link, topics));
     }
 
     private <T> T audited(String operation, String link, String details, Supplier<T> change) {
         Outcome<T> outcome;
         try {
-            outcome = new Outcome.Ok<>(withoutTimeLimit(change));
+            outcome = new Outcome.Ok<>(call(change));
         } catch (ProblemException e) {
             outcome = Outcome.rejected(e.problem().fault(), e.problem().detail());
         }
-        return ProblemException.valueOrThrow(audit.report(
-                        operation,
-                        "link " + link,
-                        Parameters.abbreviate(details),
-                        CompletableFuture.completedFuture(outcome),
-                        ChangeAudit::fault)
-                .join());
+        var done = CompletableFuture.completedFuture(outcome);
+        var reported =
+                audit.report(operation, "link " + link, Parameters.abbreviate(details), done, ChangeAudit::fault);
+        return ProblemException.valueOrThrow(reported.join());
     }
 
-    private static <T> T withoutTimeLimit(Supplier<T> call) {
-        return ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), call);
+    private static <T> T call(Supplier<T> operation) {
+        try {
+            return ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), operation);
+        } catch (SourceException e) {
+            throw new ProblemException(Fault.PRECONDITION_FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    static LinkRow row(LinkSpec spec) {
+        if (!NAME.matcher(spec.name()).matches()) {
+            throw BodyFields.invalid(
+                    "/name",
+                    "A name has 1 to 63 lower-case letters, digits and hyphens, and does not begin with a hyphen.");
+        }
+        if (Boolean.TRUE.equals(spec.discard()) && !Boolean.TRUE.equals(spec.adopt())) {
+            throw BodyFields.invalid("/discard", "'discard' needs 'adopt'.");
+        }
+        Map<String, String> configs = new TreeMap<>();
+        Objects.requireNonNullElse(spec.configs(), Map.<String, String>of())
+                .forEach((key, value) -> configs.put(key, localSetting(key, value)));
+        return LinkRow.newBuilder()
+                .setName(spec.name())
+                .addAllTopics(topics(spec.topics()))
+                .addAllGroups(patterns("groups", Objects.requireNonNullElse(spec.groups(), ALL)))
+                .setRegistry(Boolean.TRUE.equals(spec.registry()))
+                .setAcls(Boolean.TRUE.equals(spec.acls()))
+                .setAdopt(Boolean.TRUE.equals(spec.adopt()))
+                .setBytesPerSecond(rate(Objects.requireNonNullElse(spec.bytesPerSecond(), 0L)))
+                .setReplicationFactor(
+                        BodyFields.integer("replicationFactor", spec.replicationFactor(), 1, MAX_REPLICAS, 0))
+                .putAllConfigs(configs)
+                .setIsStandby(isStandby(Objects.requireNonNullElse(spec.purpose(), "migration")))
+                .addAllExclude(patterns("exclude", Objects.requireNonNullElse(spec.exclude(), List.of())))
+                .build();
+    }
+
+    private static boolean isStandby(String purpose) {
+        if (!purpose.equals("standby") && !purpose.equals("migration")) {
+            throw BodyFields.invalid("/purpose", "'purpose' must be migration or standby.");
+        }
+        return purpose.equals("standby");
+    }
+
+    private static String localSetting(String key, @Nullable String given) {
+        String value = Units.ofConfig(key, Objects.requireNonNullElse(given, ""));
+        Optional<String> problem = LinkTables.COPIED_KEYS.contains(key)
+                ? Optional.of("A copy takes " + key + " from its source")
+                : TopicConfigKeys.table().problem(key, value);
+        if (problem.isPresent()) {
+            throw ProblemException.at(Fault.INVALID_CONFIG, "/configs", Sentences.withFullStop(problem.get()));
+        }
+        return value;
+    }
+
+    private static UnaryOperator<LinkRow.Builder> change(LinkPatch patch) {
+        Optional<List<String>> topics = Optional.ofNullable(patch.topics()).map(LinksResource::topics);
+        Optional<List<String>> groups = Optional.ofNullable(patch.groups()).map(given -> patterns("groups", given));
+        Optional<Long> rate = Optional.ofNullable(patch.bytesPerSecond()).map(LinksResource::rate);
+        Optional<Boolean> isStandby = Optional.ofNullable(patch.purpose()).map(LinksResource::isStandby);
+        Optional<List<String>> exclude = Optional.ofNullable(patch.exclude()).map(given -> patterns("exclude", given));
+        return row -> {
+            row.setIsFinished(row.getIsFinished() && topics.isEmpty() && !Boolean.FALSE.equals(patch.paused()));
+            isStandby.ifPresent(row::setIsStandby);
+            exclude.ifPresent(given -> row.clearExclude().addAllExclude(given));
+            Optional.ofNullable(patch.paused()).ifPresent(row::setPaused);
+            Optional.ofNullable(patch.registry()).ifPresent(row::setRegistry);
+            topics.ifPresent(given -> row.clearTopics().addAllTopics(given));
+            groups.ifPresent(given -> row.clearGroups().addAllGroups(given));
+            rate.ifPresent(row::setBytesPerSecond);
+            return row;
+        };
+    }
+
+    private static List<String> topics(List<String> given) {
+        if (given.isEmpty()) {
+            throw BodyFields.invalid("/topics", "'topics' must not be empty.");
+        }
+        return patterns("topics", given);
+    }
+
+    /** Empty if topics are promoted. */
+    private static List<String> promotedGroups(PromotionSpec spec, boolean acceptsLoss) {
+        List<String> given = Objects.requireNonNullElse(spec.groups(), List.of());
+        if (spec.groups() != null && (given.isEmpty() || spec.topics() != null || acceptsLoss)) {
+            throw BodyFields.invalid(
+                    "/groups",
+                    "'groups' must not be empty, and goes with neither 'topics', 'acceptLoss' nor 'rehearsal'.");
+        }
+        return patterns("groups", given);
+    }
+
+    private static List<String> patterns(String member, List<String> given) {
+        for (int i = 0; i < BodyFields.list(member, given, MAX_PATTERNS).size(); i++) {
+            var _ = BodyFields.text("/" + member + "/" + i, given.get(i), MAX_PATTERN_LENGTH);
+        }
+        return given;
+    }
+
+    private static long rate(long bytesPerSecond) {
+        if (bytesPerSecond < 0) {
+            throw BodyFields.invalid("/bytesPerSecond", "'bytesPerSecond' must not be negative.");
+        }
+        return bytesPerSecond;
     }
 }

@@ -12,6 +12,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class LinkRows {
     }
 
     public static Optional<LinkRow> link(ClusterImage image, String name) {
-        return row(image, linkKey(name)).map(row -> parse(LinkRow.parser(), row));
+        return row(image, linkKey(name), LinkRow.parser());
     }
 
     /** The rows of a link's topics by name, including those of topics that were deleted here. */
@@ -51,32 +52,29 @@ public final class LinkRows {
 
     /** The copies of a link: following, stopped or in a rehearsal. Sorted by name. */
     public static List<TopicCopy> copies(ClusterImage image, String link) {
-        return withPromoted(image, link).stream()
-                .filter(copy -> !copy.isPromoted())
-                .toList();
+        List<TopicCopy> copies = withPromoted(image, link);
+        copies.removeIf(copy -> TopicCopy.isPromoted(copy.row()));
+        return copies;
     }
 
     /** All topics of a link that exist here. */
     public static List<TopicCopy> withPromoted(ClusterImage image, String link) {
-        return topics(image, link).entrySet().stream()
-                .flatMap(row -> image
-                        .topic(UUID.fromString(row.getValue().getTopicId()))
-                        .map(topic -> new TopicCopy(topic, row.getValue()))
-                        .stream())
-                .toList();
+        List<TopicCopy> all = new ArrayList<>();
+        for (LinkedTopicRow row : topics(image, link).values()) {
+            image.topic(UUID.fromString(row.getTopicId())).ifPresent(topic -> all.add(new TopicCopy(topic, row)));
+        }
+        return all;
     }
 
     /** Whether a planned promotion is waiting for the source. */
     public static boolean isPromoting(ClusterImage image, String link, long nowMs) {
-        return link(image, link)
-                .filter(row -> row.getPromotingUntilMs() > nowMs)
-                .isPresent();
+        return link(image, link).map(LinkRow::getPromotingUntilMs).orElse(0L) > nowMs;
     }
 
     /** The topics whose clients have moved to this cluster. Rehearsals and deleted topics do not count. */
     public static List<String> promoted(ClusterImage image, String link) {
         return withPromoted(image, link).stream()
-                .filter(TopicCopy::isPromoted)
+                .filter(copy -> TopicCopy.isPromoted(copy.row()))
                 .map(TopicCopy::name)
                 .toList();
     }
@@ -91,9 +89,7 @@ public final class LinkRows {
     }
 
     public static ProgressRow progress(ClusterImage image, String link) {
-        return row(image, progressKey(link))
-                .map(row -> parse(ProgressRow.parser(), row))
-                .orElse(ProgressRow.getDefaultInstance());
+        return row(image, progressKey(link), ProgressRow.parser()).orElse(ProgressRow.getDefaultInstance());
     }
 
     /** Until when a copy has all that its source had; 0 if it never had. */
@@ -107,7 +103,7 @@ public final class LinkRows {
     }
 
     public static Optional<MovedGroupRow> movedGroup(ClusterImage image, String link, String group) {
-        return row(image, groupKey(link, group)).map(row -> parse(MovedGroupRow.parser(), row));
+        return row(image, groupKey(link, group), MovedGroupRow.parser());
     }
 
     public static Set<String> groupKeys(ClusterImage image, String link) {
@@ -143,8 +139,9 @@ public final class LinkRows {
         return ACL + link + "/" + Hashing.sha256().hashString(fields, StandardCharsets.UTF_8);
     }
 
-    private static Optional<ByteString> row(ClusterImage image, String key) {
-        return Optional.ofNullable(image.table(LinkTables.STATE).rows().get(key));
+    private static <T> Optional<T> row(ClusterImage image, String key, Parser<T> parser) {
+        return Optional.ofNullable(image.table(LinkTables.STATE).rows().get(key))
+                .map(row -> parse(parser, row));
     }
 
     private static Map<String, ByteString> below(ClusterImage image, String prefix) {

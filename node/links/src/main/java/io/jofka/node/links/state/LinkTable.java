@@ -1,5 +1,6 @@
 package io.jofka.node.links.state;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.jofka.api.fault.Fault;
@@ -12,7 +13,9 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -31,8 +34,8 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
     public static final class Rows {
         private final Map<String, Optional<ByteString>> rows = new HashMap<>();
 
-        public void put(String key, MessageLite row) {
-            rows.put(key, Optional.of(row.toByteString()));
+        public void put(String key, MessageLite.Builder row) {
+            rows.put(key, Optional.of(row.build().toByteString()));
         }
 
         public void putEmpty(String key) {
@@ -58,6 +61,17 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
                 .orElseThrow(() -> new ProblemException(Fault.NOT_FOUND, "There is no link '" + link + "'."));
     }
 
+    /** Throws the problem unless the condition holds. */
+    public static void check(boolean condition, String problem) {
+        if (!condition) {
+            throw new ProblemException(Fault.PRECONDITION_FAILED, problem);
+        }
+    }
+
+    public static <T> List<List<T>> parts(Collection<T> all) {
+        return Lists.partition(List.copyOf(all), ROWS_PER_CHANGE);
+    }
+
     /** Commits the rows that the function derives from the latest image. If another change comes first, it is called again. */
     public void change(BiConsumer<ClusterImage, Rows> decide) {
         for (int attempt = 1; ; attempt++) {
@@ -67,11 +81,9 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
             if (rows.rows.isEmpty()) {
                 return;
             }
-            Outcome<Long> outcome = tables.change(
-                            LinkTables.STATE, image.table(LinkTables.STATE).revision(), rows.rows, TIMEOUT_MS)
-                    .join()
-                    .outcomes()
-                    .getFirst();
+            long revision = image.table(LinkTables.STATE).revision();
+            var result = tables.change(LinkTables.STATE, revision, rows.rows, TIMEOUT_MS);
+            Outcome<Long> outcome = result.join().outcomes().getFirst();
             if (attempt == MAX_ATTEMPTS
                     || !(outcome instanceof Outcome.Rejected<Long> no && no.fault() == Fault.PRECONDITION_FAILED)) {
                 var _ = ProblemException.valueOrThrow(outcome);
@@ -81,9 +93,7 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
     }
 
     public void changeLink(String link, UnaryOperator<LinkRow.Builder> change) {
-        change((image, rows) -> rows.put(
-                LinkRows.linkKey(link),
-                change.apply(require(image, link).toBuilder()).build()));
+        change((image, rows) -> rows.put(LinkRows.linkKey(link), change.apply(require(image, link).toBuilder())));
     }
 
     /** Stops a copy that is following, and keeps its records. */
@@ -93,7 +103,7 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
                         && row.getTopicId().equals(copy.row().getTopicId()))
                 .ifPresent(row -> rows.put(
                         LinkRows.topicKey(copy.name()),
-                        row.toBuilder().setState(state).setDetail(detail).build())));
+                        row.toBuilder().setState(state).setDetail(detail))));
         reportStop(copy.row().getLink(), copy.name(), state, detail);
     }
 

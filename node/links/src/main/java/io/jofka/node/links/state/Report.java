@@ -45,8 +45,7 @@ public record Report(List<String> changes, List<Finding> findings) {
 
     public Report add(Report other) {
         changes.addAll(other.changes);
-        findings.addAll(other.findings);
-        return this;
+        return addAll(other.findings);
     }
 
     public Report add(String code, String subject, String detail) {
@@ -73,12 +72,17 @@ public record Report(List<String> changes, List<Finding> findings) {
         return add(code, subjects.map(String::valueOf).distinct().sorted().toList());
     }
 
+    public Report addAll(Collection<Finding> others) {
+        findings.addAll(others);
+        return this;
+    }
+
     /** Adds a change, in which %s stands for the subjects, unless there are none. */
-    public void change(String sentence, Stream<String> subjects) {
-        List<String> all = subjects.toList();
-        if (!all.isEmpty()) {
-            changes.add(sentence.replace("%s", Sentences.list(all)));
+    public Report change(String sentence, Collection<String> subjects) {
+        if (!subjects.isEmpty()) {
+            changes.add(sentence.replace("%s", Sentences.list(subjects)));
         }
+        return this;
     }
 
     /** Only the findings: the first errors, and the first notes. */

@@ -2,7 +2,12 @@ package io.jofka.node.links.state;
 
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** A local topic that is a copy, with its row. */
 public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
@@ -10,12 +15,24 @@ public record TopicCopy(TopicImage topic, LinkedTopicRow row) {
         return topic.name();
     }
 
+    public UUID id() {
+        return topic.id();
+    }
+
+    public static List<String> names(Collection<TopicCopy> copies) {
+        return copies.stream().map(TopicCopy::name).toList();
+    }
+
+    public static Set<UUID> ids(Collection<TopicCopy> copies) {
+        return copies.stream().map(TopicCopy::id).collect(Collectors.toSet());
+    }
+
     public boolean isFollowing() {
         return row.getState() == LinkedTopicRow.State.FOLLOWING;
     }
 
     /** Whether it is writable, and not only for a rehearsal. */
-    public boolean isPromoted() {
+    public static boolean isPromoted(LinkedTopicRow row) {
         return row.getState() == LinkedTopicRow.State.PROMOTED && !row.getIsRehearsal();
     }
 

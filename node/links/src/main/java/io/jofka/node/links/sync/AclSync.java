@@ -1,6 +1,5 @@
 package io.jofka.node.links.sync;
 
-import com.google.common.collect.Lists;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclRule;
@@ -34,16 +33,18 @@ record AclSync(LinkContext context, String link) {
         if (!plan.steps().isEmpty() && mayHaveLostItsData(copies)) {
             return report.add("acl-source-lost");
         }
-        report.findings().addAll(plan.findings());
-        plan.steps()
-                .forEach((step, acls) -> acls.forEach(
-                        acl -> report.changes().add((step.adds() ? "Add" : "Delete") + " the ACL " + acl + ".")));
+        report.addAll(plan.findings());
+        var steps = plan.steps();
+        steps.forEach((step, acls) ->
+                acls.forEach(acl -> report.changes().add((step.adds() ? "Add" : "Delete") + " the ACL " + acl + ".")));
         try {
             if (!dryRun && !report.hasErrors()) {
                 // also those that were imported or created here, so that their revocation is copied
-                parts(source.all().rules().stream().filter(isKnown.negate()).toList())
+                LinkTable.parts(source.all().rules().stream()
+                                .filter(isKnown.negate())
+                                .toList())
                         .forEach(sync::remember);
-                plan.steps().forEach((step, acls) -> parts(acls).forEach(step.adds() ? sync::add : sync::remove));
+                steps.forEach((step, acls) -> LinkTable.parts(acls).forEach(step.adds() ? sync::add : sync::remove));
             }
         } catch (ProblemException e) {
             report.add("acl-copy-failed", "", Sentences.withFullStop(String.valueOf(e.getMessage())));
@@ -59,10 +60,6 @@ record AclSync(LinkContext context, String link) {
                 && copies.stream()
                         .filter(copy -> copy.row().getSinceMs() == oldestMs)
                         .allMatch(copy -> copy.row().getState() == LinkedTopicRow.State.SOURCE_GONE);
-    }
-
-    private static List<List<AclRule>> parts(List<AclRule> acls) {
-        return Lists.partition(acls, LinkTable.ROWS_PER_CHANGE);
     }
 
     private void remember(List<AclRule> acls) {

@@ -4,18 +4,15 @@ import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -29,24 +26,25 @@ record CopiedConfigs(Map<String, String> values, List<String> ignored) {
     /** Set even if they equal the defaults here, since a later change of those would delete records. */
     private static final Set<String> ALWAYS_SET = Set.of("cleanup.policy", "retention.ms", "retention.bytes");
 
-    static CopiedConfigs of(SourceTopic topic, ClusterImage image, EffectiveConfigs defaults) {
+    static CopiedConfigs of(SourceTopic topic, LinkContext context) {
+        ClusterImage image = context.image();
+        var defaults = context.platform().metadata().configs();
+
         Map<String, String> values = new TreeMap<>();
         List<String> ignored = new ArrayList<>();
         new TreeMap<>(topic.configs()).forEach((name, value) -> {
-            Optional<ConfigKey> key = TopicConfigKeys.table()
+            var key = TopicConfigKeys.table()
                     .key(name)
                     .filter(known -> known.problem(value).isEmpty());
-            boolean differs = key.map(known -> !known.normalize(value)
-                            .equals(known.normalize(defaults.topicValue(image, Map.of(), known))))
-                    .orElse(true);
-            if (key.isPresent() && LinkTables.COPIED_KEYS.contains(name)) {
-                if (differs || ALWAYS_SET.contains(name) || topic.ownKeys().contains(name)) {
+            var here = key.map(known -> known.normalize(defaults.topicValue(image, Map.of(), known)));
+            boolean differs = key.isEmpty() || !here.equals(key.map(known -> known.normalize(value)));
+            boolean isCopied = LinkTables.COPIED_KEYS.contains(name);
+            boolean isOwn = topic.ownKeys().contains(name);
+            if (key.isPresent() && isCopied) {
+                if (differs || ALWAYS_SET.contains(name) || isOwn) {
                     values.put(name, key.get().normalize(value));
                 }
-            } else if (differs
-                    && (topic.ownKeys().contains(name)
-                            || LinkTables.COPIED_KEYS.contains(name)
-                            || name.equals("min.insync.replicas"))) {
+            } else if (differs && (isOwn || isCopied || name.equals("min.insync.replicas"))) {
                 ignored.add(name + "=" + value);
             }
         });

@@ -1,10 +1,13 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.copy.OffsetPlan;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import io.jofka.node.groups.message.GroupState;
@@ -14,8 +17,10 @@ import io.jofka.node.links.machine.GroupRules;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.TopicCopy;
+import io.jofka.node.rest.ProblemException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,23 +29,19 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Reads the groups of this cluster, and stores which of them it owns. Blocks.
+ * Reads the groups of this cluster, changes their offsets, and stores which of them it owns. Blocks.
  *
  * @param topics of the link, also the promoted ones
  * @param listed the groups of this cluster
  */
 record GroupOwners(
         LinkContext context, String link, Map<UUID, TopicCopy> topics, Map<String, GroupResponse.Listed> listed) {
+    private static final int OFFSETS_PER_COMMIT = 1_000;
+
     static GroupOwners read(LinkContext context, String link) {
-        return new GroupOwners(
-                context,
-                link,
-                Maps.uniqueIndex(
-                        LinkRows.withPromoted(context.image(), link),
-                        copy -> copy.topic().id()),
-                Maps.uniqueIndex(
-                        context.groups().list(new GroupRequest.ListGroups(Set.of(), Set.of())),
-                        GroupResponse.Listed::group));
+        var topics = Maps.uniqueIndex(LinkRows.withPromoted(context.image(), link), TopicCopy::id);
+        var groups = context.groups().list(new GroupRequest.ListGroups(Set.of(), Set.of()));
+        return new GroupOwners(context, link, topics, Maps.uniqueIndex(groups, GroupResponse.Listed::group));
     }
 
     /** With its offsets in the topics of the link. Those from before an adopted topic became a copy are not its own. */
@@ -48,47 +49,43 @@ record GroupOwners(
         Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
         Set<TopicPartition> own = new HashSet<>();
         GroupResponse.Listed here = listed.get(group);
-        if (here != null) {
-            for (CommittedOffset one : context.groups()
-                    .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
-                    .offsets()) {
-                TopicCopy copy = topics.get(one.offset().partition().topicId());
-                if (copy != null) {
-                    offsets.put(one.offset().partition(), one);
-                    if (!one.offset().isCopied()
-                            && one.committedAtMs() >= copy.row().getSinceMs()) {
-                        own.add(one.offset().partition());
-                    }
+        var fetch = new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty());
+        List<CommittedOffset> all =
+                here == null ? List.of() : context.groups().ask(fetch).offsets();
+        for (CommittedOffset one : all) {
+            TopicPartition partition = one.offset().partition();
+            if (topics.containsKey(partition.topicId())) {
+                offsets.put(partition, one);
+                if (!one.offset().isCopied() && one.committedAtMs() >= sinceMs(one)) {
+                    own.add(partition);
                 }
             }
         }
         return new OffsetPlan.Local(group, offsets, own, here != null && here.state() != GroupState.EMPTY);
     }
 
-    Optional<MovedGroupRow> stored(String group) {
-        return LinkRows.movedGroup(context.image(), link, group);
+    private long sinceMs(CommittedOffset committed) {
+        return topic(committed.offset().partition()).row().getSinceMs();
+    }
+
+    static boolean isPromoted(Optional<MovedGroupRow> owner) {
+        return owner.isPresent() && owner.get().getReason() == MovedGroupRow.Reason.PROMOTED;
     }
 
     /** The row that the group is to have; empty if it belongs to the source. */
     Optional<MovedGroupRow> owner(OffsetPlan.Local here) {
         boolean isRehearsal =
                 topics.values().stream().anyMatch(copy -> copy.row().getIsRehearsal());
-        return GroupRules.owner(stored(here.group()), here, () -> hasHadMembers(here), isRehearsal);
+        var stored = LinkRows.movedGroup(context.image(), link, here.group());
+        return GroupRules.owner(stored, here, () -> hasHadMembers(here), isRehearsal);
     }
 
     /** Since the link has last set its offsets, or has adopted their topics. */
     private boolean hasHadMembers(OffsetPlan.Local here) {
-        long sinceMs = here.offsets().values().stream()
-                .mapToLong(one -> Math.max(
-                        one.committedAtMs(),
-                        topic(one.offset().partition()).row().getSinceMs()))
-                .max()
-                .orElseThrow();
+        var times = here.offsets().values().stream().mapToLong(one -> Math.max(one.committedAtMs(), sinceMs(one)));
+        var describe = new GroupRequest.DescribeGroup(here.group());
         return !Objects.requireNonNull(listed.get(here.group())).protocolType().isEmpty()
-                && context.groups()
-                                .ask(new GroupRequest.DescribeGroup(here.group()))
-                                .emptySinceMs()
-                        > sinceMs;
+                && context.groups().ask(describe).emptySinceMs() > times.max().orElseThrow();
     }
 
     TopicCopy topic(TopicPartition partition) {
@@ -97,15 +94,13 @@ record GroupOwners(
 
     /** Does not undo a promotion that came in between. */
     void store(String group, Optional<MovedGroupRow> row) {
-        Optional<MovedGroupRow> before = stored(group);
-        if (!before.equals(row)
-                && before.filter(old -> old.getReason() == MovedGroupRow.Reason.PROMOTED)
-                        .isEmpty()) {
+        Optional<MovedGroupRow> before = LinkRows.movedGroup(context.image(), link, group);
+        if (!before.equals(row) && !isPromoted(before)) {
             context.table().change((image, rows) -> {
                 if (LinkRows.link(image, link).isPresent()
                         && LinkRows.movedGroup(image, link, group).equals(before)) {
                     String key = LinkRows.groupKey(link, group);
-                    row.ifPresentOrElse(owned -> rows.put(key, owned), () -> rows.remove(key));
+                    row.ifPresentOrElse(owned -> rows.put(key, owned.toBuilder()), () -> rows.remove(key));
                 }
             });
         }
@@ -114,15 +109,30 @@ record GroupOwners(
     /** By topic. They show whether a promoted group has committed at the source again. */
     static Map<String, Long> checksums(Map<SourcePartition, SourceAdmin.CommittedOffset> offsets) {
         Map<String, Long> sums = new TreeMap<>();
-        offsets.forEach((partition, committed) -> sums.merge(
-                partition.topic(),
-                Hashing.sha256()
-                        .newHasher()
-                        .putInt(partition.number())
-                        .putLong(committed.offset())
-                        .hash()
-                        .asLong(),
-                (one, other) -> one ^ other));
+        offsets.forEach((partition, committed) -> {
+            var hasher = Hashing.sha256().newHasher().putInt(partition.number()).putLong(committed.offset());
+            sums.merge(partition.topic(), hasher.hash().asLong(), (one, other) -> one ^ other);
+        });
         return sums;
+    }
+
+    void commit(String group, List<NewOffset> offsets) {
+        for (List<NewOffset> some : Lists.partition(offsets, OFFSETS_PER_COMMIT)) {
+            var commit = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
+            requireNoFault(context.groups().ask(commit).results());
+        }
+    }
+
+    void delete(String group, List<TopicPartition> partitions) {
+        if (!partitions.isEmpty()) {
+            var deletion = new GroupRequest.DeleteOffsets(group, partitions);
+            requireNoFault(context.groups().ask(deletion).results());
+        }
+    }
+
+    private static void requireNoFault(List<Optional<Fault>> results) {
+        results.forEach(result -> result.ifPresent(fault -> {
+            throw new ProblemException(fault, fault.title() + ".");
+        }));
     }
 }

@@ -1,15 +1,11 @@
 package io.jofka.node.links.sync;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.jofka.api.fault.Fault;
-import io.jofka.api.model.Finding;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.groups.copy.OffsetPlan;
-import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
@@ -47,10 +43,14 @@ record GroupSync(
         Map<SourcePartition, PartitionOffsets> local,
         boolean moves) {
     static final BiPredicate<SourcePartition, Long> ALL_SAFE = (_, _) -> true;
-    private static final int OFFSETS_PER_COMMIT = 1_000;
 
     GroupSync(LinkContext context, LinkRow link, SourceAdmin source, List<TopicCopy> copies, boolean moves) {
         this(context, link, source, Maps.uniqueIndex(copies, TopicCopy::name), context.offsetsOf(copies), moves);
+    }
+
+    TopicPartition id(SourcePartition partition) {
+        TopicCopy copy = Objects.requireNonNull(copies.get(partition.topic()));
+        return new TopicPartition(copy.id(), partition.number());
     }
 
     static Predicate<String> selection(LinkRow link) {
@@ -80,18 +80,23 @@ record GroupSync(
                 Optional<MovedGroupRow> owner = owners.owner(here);
                 OffsetPlan plan = plan(owners, here, owner, offsets, isSafe);
                 List<TopicPartition> deleted = confirmed(owners, group, plan.obsolete());
-                report.findings().addAll(plan.findings());
+                report.addAll(plan.findings());
                 if (!deleted.isEmpty() || !plan.commits().isEmpty()) {
-                    report.changes()
-                            .add("Set " + plan.commits().size() + " and delete " + deleted.size() + " offsets of group "
-                                    + group + ".");
+                    String counts = "Set " + plan.commits().size() + " and delete " + deleted.size();
+                    report.changes().add(counts + " offsets of group " + group + ".");
                 }
                 if (!offsets.isEmpty() && (moves ? !here.own().isEmpty() : owner.isPresent())) {
                     kept.add(group);
                 }
                 if (!dryRun) {
                     owners.store(group, owner);
-                    apply(group, plan.commits(), deleted);
+                    owners.commit(
+                            group,
+                            plan.commits().stream()
+                                    .filter(one -> mayChange(one.partition()))
+                                    .toList());
+                    owners.delete(
+                            group, deleted.stream().filter(this::mayChange).toList());
                 }
             } catch (ProblemException e) {
                 report.add("offsets-failed", group, String.valueOf(e.getMessage()));
@@ -106,61 +111,36 @@ record GroupSync(
             Optional<MovedGroupRow> owner,
             Map<SourcePartition, SourceAdmin.CommittedOffset> atSource,
             BiPredicate<SourcePartition, Long> isSafe) {
-        if (!moves
-                && owner.filter(row -> row.getReason() == MovedGroupRow.Reason.PROMOTED)
-                        .isPresent()) {
-            return new OffsetPlan(List.of(), List.of(), commitsSince(all.group(), owner.orElseThrow(), atSource));
+        if (!moves && GroupOwners.isPromoted(owner)) {
+            var sums = owner.orElseThrow().getChecksumsMap();
+            Set<String> changed = new TreeSet<>();
+            Sets.difference(GroupOwners.checksums(atSource).entrySet(), sums.entrySet())
+                    .forEach(sum -> changed.add(sum.getKey()));
+            Report report = new Report().add("promoted-group-commits", all.group(), Sentences.list(changed));
+            return new OffsetPlan(List.of(), List.of(), changed.isEmpty() ? List.of() : report.findings());
         }
         var offsets = Maps.filterKeys(
                 all.offsets(), one -> copies.containsKey(owners.topic(one).name()));
         List<OffsetPlan.Wanted> wanted = new ArrayList<>();
         atSource.forEach((partition, offset) -> {
-            TopicPartition id = new TopicPartition(
-                    Objects.requireNonNull(copies.get(partition.topic()))
-                            .topic()
-                            .id(),
-                    partition.number());
+            TopicPartition id = id(partition);
             PartitionOffsets log = local.get(partition);
             long start = log == null ? 0 : log.logStartOffset();
+            var here = offsets.get(id);
             boolean isFinal = log != null
                     && isSafe.test(
-                            partition,
-                            Optional.ofNullable(offsets.get(id))
-                                    .map(here -> here.offset().offset())
-                                    .orElse(start));
+                            partition, here == null ? start : here.offset().offset());
             // without a leader, a partition only counts as present
-            if (log != null || offsets.containsKey(id)) {
+            if (log != null || here != null) {
                 long position =
                         log != null && isFinal ? GroupRules.limit(offset.offset(), start, log.highWatermark()) : start;
-                wanted.add(new OffsetPlan.Wanted(
-                        new NewOffset(id, position, NewOffset.COPIED, isFinal ? offset.metadata() : ""),
-                        offset.offset(),
-                        isFinal,
-                        partition.toString()));
+                var commit = new NewOffset(id, position, NewOffset.COPIED, isFinal ? offset.metadata() : "");
+                wanted.add(new OffsetPlan.Wanted(commit, offset.offset(), isFinal, partition.toString()));
             }
         });
-        OffsetPlan.Policy policy = moves
-                ? OffsetPlan.Policy.REPLACE
-                : owner.isPresent() ? OffsetPlan.Policy.WATCH : OffsetPlan.Policy.FOLLOW;
-        return OffsetPlan.of(
-                policy,
-                wanted,
-                new OffsetPlan.Local(all.group(), offsets, all.own(), all.hasMembers()),
-                context.wallMs());
-    }
-
-    private static List<Finding> commitsSince(
-            String group, MovedGroupRow promoted, Map<SourcePartition, SourceAdmin.CommittedOffset> atSource) {
-        Set<String> changed = Maps.filterEntries(
-                        GroupOwners.checksums(atSource),
-                        topic -> !topic.getValue()
-                                .equals(promoted.getChecksumsMap().get(topic.getKey())))
-                .keySet();
-        return changed.isEmpty()
-                ? List.of()
-                : new Report()
-                        .add("promoted-group-commits", group, Sentences.list(changed))
-                        .findings();
+        var following = owner.isPresent() ? OffsetPlan.Policy.WATCH : OffsetPlan.Policy.FOLLOW;
+        var inCopies = new OffsetPlan.Local(all.group(), offsets, all.own(), all.hasMembers());
+        return OffsetPlan.of(moves ? OffsetPlan.Policy.REPLACE : following, wanted, inCopies, context.wallMs());
     }
 
     /** A group is also missing from a list if it is hidden or has no coordinator, so the source must confirm it, and still have the same topic. */
@@ -187,35 +167,6 @@ record GroupSync(
 
     /** A failover may have come in between. */
     private boolean mayChange(TopicPartition partition) {
-        return moves
-                || context.image()
-                        .topic(partition.topicId())
-                        .filter(CopyEpochs::isCopy)
-                        .isPresent();
-    }
-
-    private void apply(String group, List<NewOffset> commits, List<TopicPartition> deletions) {
-        for (List<NewOffset> some : Lists.partition(
-                commits.stream().filter(one -> mayChange(one.partition())).toList(), OFFSETS_PER_COMMIT)) {
-            requireNoFault(context.groups()
-                    .ask(new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false))
-                    .results());
-        }
-        delete(context, group, deletions.stream().filter(this::mayChange).toList());
-    }
-
-    static void delete(LinkContext context, String group, List<TopicPartition> partitions) {
-        if (!partitions.isEmpty()) {
-            requireNoFault(context.groups()
-                    .ask(new GroupRequest.DeleteOffsets(group, partitions))
-                    .results());
-        }
-    }
-
-    private static void requireNoFault(List<Optional<Fault>> results) {
-        Optional<Fault> fault = results.stream().flatMap(Optional::stream).findFirst();
-        if (fault.isPresent()) {
-            throw new ProblemException(fault.get(), fault.get().title() + ".");
-        }
+        return moves || context.image().topic(partition.topicId()).stream().anyMatch(CopyEpochs::isCopy);
     }
 }

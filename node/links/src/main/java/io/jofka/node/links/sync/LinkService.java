@@ -3,9 +3,6 @@ package io.jofka.node.links.sync;
 import com.google.common.collect.Lists;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.LinkInfo;
-import io.jofka.api.model.LinkedTopic;
-import io.jofka.api.model.Promotion;
-import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourceTopic;
@@ -19,12 +16,10 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The operations on links. Thread-safe; blocks, and throws a {@link ProblemException}. */
-public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
+/** The operations on links. Thread-safe; blocks, and throws a {@link ProblemException} or a {@link SourceException}. */
+public record LinkService(LinkContext context) {
     /** Each has two threads and its responses in memory on every broker. */
     static final int MAX_LINKS = 8;
 
@@ -33,7 +28,7 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         if (links.isEmpty()) {
             return List.of();
         }
-        NodeReports nodes = reports.get();
+        NodeReports nodes = NodeReports.collect(context);
         return links.stream()
                 .map(link -> new LinkViews(context, link).stored(nodes.of(link.getName())))
                 .toList();
@@ -41,10 +36,10 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
 
     public LinkInfo get(String name) {
         LinkRow link = LinkTable.require(context.image(), name);
-        Report found = reports.get().of(name);
+        Report found = NodeReports.collect(context).of(name);
         LinkViews views = new LinkViews(context, link);
         try {
-            return views.current(context.sources().ask(link, source -> SourceView.read(context, link, source)), found);
+            return views.current(SourceView.ask(context, link), found);
         } catch (SourceException e) {
             if (found.errors().stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
                 found.add("copy-failed", "", "Node " + context.platform().nodeId() + ": " + e.getMessage());
@@ -62,54 +57,45 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         if (!replacedBy(wanted, image).contains(wanted.getName())) {
             requireFree(image, wanted.getName());
         }
-        return withSource(() -> {
-            try (SourceAdmin admin = context.sources().connect(wanted.getName())) {
-                String clusterId = admin.clusterId();
-                if (clusterId.equals(context.image().clusterId())) {
-                    throw new ProblemException(
-                            Fault.PRECONDITION_FAILED,
-                            "The source has the id of this cluster, " + clusterId
-                                    + ". A cluster cannot follow itself.");
-                }
-                return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
-            }
-        });
+        try (SourceAdmin admin = context.sources().connect(wanted.getName())) {
+            String clusterId = admin.clusterId();
+            LinkTable.check(
+                    !clusterId.equals(image.clusterId()),
+                    "The source has the id of this cluster, " + clusterId + ". A cluster cannot follow itself.");
+            return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
+        }
     }
 
     private LinkInfo create(LinkRow link, SourceAdmin admin, boolean discards, boolean dryRun) {
         SourceView source = SourceView.read(context, link, admin);
         TopicSync topics = new TopicSync(context, link, source);
         List<String> replaced = replacedBy(link, context.image());
-        NewTopics plan = NewTopics.plan(context, link, source, replaced);
-        Report report = new LinkNotes(context, link).of(admin, plan.planned());
-        report.change("Delete these links, which have no copies left: %s.", replaced.stream());
-        report.change(
-                "Create these topics as copies: %s.", plan.created().stream().map(SourceTopic::name));
+        SourceView.Plan plan = source.plan(replaced);
+        LinkViews views = new LinkViews(context, link);
+        Report report = views.notes(admin, plan.planned());
+        report.change("Delete these links, which have no copies left: %s.", replaced);
+        report.change("Create these topics as copies: %s.", Lists.transform(plan.created(), SourceTopic::name));
         String again = discards ? ", and copy them again if they have records that the source lacks" : "";
-        report.change(
-                "Make these topics read-only copies" + again + ": %s.",
-                plan.adopted().keySet().stream().map(SourceTopic::name));
+        var adopted = plan.adopted().keySet().stream().map(SourceTopic::name);
+        report.change("Make these topics read-only copies" + again + ": %s.", adopted.toList());
         if (link.getAcls()) {
             report.add(AclSync.run(context, link, admin.acls(), true));
         }
         if (link.getRegistry()) {
             report.add(new SchemaSync(context).run(link, admin.registry(), true));
         }
-        LinkViews views = new LinkViews(context, link);
         if (dryRun) {
-            Lists.partition(plan.created(), LinkTable.ROWS_PER_CHANGE)
-                    .forEach(some -> topics.create(some, true, report));
+            LinkTable.parts(plan.created()).forEach(some -> topics.create(some, true, report));
             return views.current(source, plan, report);
         }
         replaced.forEach(this::delete);
         context.table().change((image, rows) -> {
             requireFree(image, link.getName());
-            rows.put(LinkRows.linkKey(link.getName()), link);
+            rows.put(LinkRows.linkKey(link.getName()), link.toBuilder());
         });
         report.add(syncNow(topics));
         if (discards) {
-            report.add(new CopyReset(context, link, source).discardDiverged(reports))
-                    .add(syncNow(topics));
+            report.add(topics.discardDiverged()).add(syncNow(topics));
         }
         return views.current(source, report);
     }
@@ -134,9 +120,8 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
     }
 
     private static void requireFree(ClusterImage image, String name) {
-        if (LinkRows.link(image, name).isPresent()) {
-            throw new ProblemException(Fault.PRECONDITION_FAILED, "Link '" + name + "' exists already.");
-        } else if (LinkRows.links(image).size() >= MAX_LINKS) {
+        LinkTable.check(LinkRows.link(image, name).isEmpty(), "Link '" + name + "' exists already.");
+        if (LinkRows.links(image).size() >= MAX_LINKS) {
             throw new ProblemException(Fault.POLICY_VIOLATION, "A cluster can have at most " + MAX_LINKS + " links.");
         }
     }
@@ -144,36 +129,27 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
     /** @param retries whether the stopped copies are compared with the source again */
     public LinkInfo update(String name, UnaryOperator<LinkRow.Builder> change, boolean retries) {
         context.table().changeLink(name, change);
-        List<String> stopped = LinkRows.copies(context.image(), name).stream()
-                .filter(copy -> retries && !copy.isFollowing() && !copy.row().getIsRehearsal())
-                .map(TopicCopy::name)
-                .toList();
-        for (List<String> some : Lists.partition(stopped, LinkTable.ROWS_PER_CHANGE)) {
+        LinkRow link = LinkTable.require(context.image(), name);
+        var stopped = context.copies(
+                link, copy -> retries && !copy.isFollowing() && !copy.row().getIsRehearsal());
+        for (List<String> some : LinkTable.parts(TopicCopy.names(stopped))) {
             context.table()
-                    .change((image, rows) -> LinkRows.copies(image, name).stream()
-                            .filter(copy -> some.contains(copy.name()))
-                            .forEach(copy -> rows.put(
-                                    LinkRows.topicKey(copy.name()),
-                                    copy.row().toBuilder()
-                                            .setState(LinkedTopicRow.State.FOLLOWING)
-                                            .clearDetail()
-                                            .build())));
+                    .change((image, rows) -> LinkRows.copies(image, name).forEach(copy -> {
+                        if (some.contains(copy.name())) {
+                            var following = copy.row().toBuilder().setState(LinkedTopicRow.State.FOLLOWING);
+                            rows.put(LinkRows.topicKey(copy.name()), following.clearDetail());
+                        }
+                    }));
         }
-        return new LinkViews(context, LinkTable.require(context.image(), name))
-                .stored(reports.get().of(name));
+        return new LinkViews(context, link).stored(NodeReports.collect(context).of(name));
     }
 
     public void delete(String name) {
         context.table().change((image, rows) -> {
             var _ = LinkTable.require(image, name);
-            List<String> copies =
-                    LinkRows.copies(image, name).stream().map(TopicCopy::name).toList();
-            if (!copies.isEmpty()) {
-                throw new ProblemException(
-                        Fault.PRECONDITION_FAILED,
-                        "These topics are still copies: " + Sentences.list(copies)
-                                + ". Promote them, or pause the link and delete them.");
-            }
+            List<String> copies = TopicCopy.names(LinkRows.copies(image, name));
+            String remedy = ". Promote them, or pause the link and delete them.";
+            LinkTable.check(copies.isEmpty(), "These topics are still copies: " + Sentences.list(copies) + remedy);
             rows.remove(LinkRows.linkKey(name));
             rows.remove(LinkRows.progressKey(name));
             LinkRows.topics(image, name).keySet().forEach(topic -> rows.remove(LinkRows.topicKey(topic)));
@@ -182,49 +158,15 @@ public record LinkService(LinkContext context, Supplier<NodeReports> reports) {
         });
     }
 
-    /** Repeating it after a success changes nothing. */
-    public Promotion promote(
-            String name, List<String> patterns, boolean acceptsLoss, boolean isRehearsal, boolean dryRun, int waitMs) {
-        ClusterImage image = context.table().latest();
-        LinkRow link = LinkTable.require(image, name);
-        Map<String, LinkedTopic> topics = new LinkViews(context, link).storedTopics();
-        for (String pattern : patterns) {
-            if (topics.keySet().stream().noneMatch(topic -> Wildcards.matches(List.of(pattern), topic))) {
-                throw new ProblemException(
-                        Fault.PRECONDITION_FAILED, "Link '" + name + "' has no copy that matches '" + pattern + "'.");
-            }
-        }
-        Promoter promoter = new Promoter(context, link, patterns, reports);
-        if (Promoter.selected(image, link, patterns).isEmpty() && (acceptsLoss || !promoter.lacksCopies())) {
-            topics.keySet().removeIf(topic -> !Wildcards.matches(patterns, topic));
-            Report report = new Report().add("promoted-already");
-            report.add("never-copied", acceptsLoss ? promoter.skipped() : List.of());
-            return new Promotion(List.copyOf(topics.values()), List.of(), report.notes(), List.of(), report.findings());
-        }
-        return acceptsLoss
-                ? promoter.acceptingLoss(isRehearsal, dryRun)
-                : withSource(() -> promoter.planned(dryRun, waitMs));
-    }
-
-    public Promotion promoteGroups(String name, List<String> groups, boolean dryRun, int waitMs) {
-        Promoter promoter =
-                new Promoter(context, LinkTable.require(context.table().latest(), name), List.of(), reports);
-        return withSource(() -> promoter.groups(groups, dryRun, waitMs));
+    /** @param patterns of the topics or of the groups */
+    public Promoter promoter(String name, List<String> patterns, boolean dryRun) {
+        return new Promoter(context, LinkTable.require(context.table().latest(), name), patterns, dryRun);
     }
 
     public LinkInfo reset(String name, List<String> names) {
         LinkRow link = LinkTable.require(context.table().latest(), name);
-        SourceView source =
-                withSource(() -> context.sources().ask(link, admin -> SourceView.read(context, link, admin)));
-        new CopyReset(context, link, source).reset(names);
-        return new LinkViews(context, link).current(source, syncNow(new TopicSync(context, link, source)));
-    }
-
-    private static <T> T withSource(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (SourceException e) {
-            throw new ProblemException(Fault.PRECONDITION_FAILED, String.valueOf(e.getMessage()));
-        }
+        TopicSync topics = new TopicSync(context, link, SourceView.ask(context, link));
+        topics.reset(names);
+        return new LinkViews(context, link).current(topics.source(), syncNow(topics));
     }
 }

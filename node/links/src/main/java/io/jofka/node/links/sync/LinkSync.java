@@ -1,9 +1,14 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
 import io.jofka.api.model.Finding;
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
+import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
@@ -11,14 +16,23 @@ import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkSync.class.getName());
+    private static final long STORE_PERIOD_MS = 30_000;
+    private static final int MAX_SKIPPED = 100;
+    private static final int MAX_ERROR_CHARS = 1_000;
 
     /**
      * The result of the last round; zero on the nodes that do not work.
@@ -31,10 +45,14 @@ public final class LinkSync implements AutoCloseable {
         static final Figures NONE = new Figures(0, 0, 0, 0);
     }
 
+    /** The ends that the source had at a time. */
+    private record Target(long ms, List<Long> ends) {}
+
     private final LinkContext context;
     private final String name;
     private final PeriodicThread thread;
-    private final Progress progress;
+    private final Map<UUID, Target> targets = new HashMap<>();
+    private final Map<UUID, Long> reachedMs = new HashMap<>();
     private final SchemaSync schemas;
     private final OffsetRounds offsets;
     private final long periodMs;
@@ -43,13 +61,16 @@ public final class LinkSync implements AutoCloseable {
     private volatile Figures figures = Figures.NONE;
     private long lagOffsets;
     private long promotedWrites;
+    private Set<UUID> storedIds = Set.of();
+    private long storedMs;
+    private long errorsStoredMs;
 
     public LinkSync(LinkContext context, String name, long periodMs) {
         this.context = context;
         this.name = name;
-        this.progress = new Progress(context, name);
+
         this.schemas = new SchemaSync(context);
-        this.offsets = new OffsetRounds(context, progress, periodMs);
+        this.offsets = new OffsetRounds(context, periodMs);
         this.periodMs = periodMs;
         this.thread = new PeriodicThread("jofka-link-sync-" + name, this::stepOrEnd);
     }
@@ -93,20 +114,16 @@ public final class LinkSync implements AutoCloseable {
             report = Report.failure(e);
         }
         if (report.hasErrors() && !found.hasErrors() && !closed) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Link " + name + ": " + report.errors().getFirst());
+            String first = report.errors().getFirst();
+            LOG.log(System.Logger.Level.WARNING, "Link " + name + ": " + first);
         }
         found = report.shortened();
         figures = link.map(this::measure).orElse(Figures.NONE);
     }
 
     private boolean isResponsible() {
-        return context.image().nodes().stream()
-                .filter(node -> node.broker() && !node.fenced())
-                .findFirst()
-                .filter(node -> node.id() == context.platform().nodeId())
-                .isPresent();
+        var online = context.image().nodes().stream().filter(node -> node.broker() && !node.fenced());
+        return online.limit(1).anyMatch(node -> node.id() == context.platform().nodeId());
     }
 
     private Report round(LinkRow link, SourceAdmin admin) {
@@ -118,33 +135,27 @@ public final class LinkSync implements AutoCloseable {
         if (isCopying) {
             report.add(new TopicSync(context, link, source).run());
         }
-        List<TopicCopy> copies = LinkRows.copies(context.image(), name).stream()
-                .filter(TopicCopy::isFollowing)
-                .toList();
+        List<TopicCopy> copies = context.copies(link, TopicCopy::isFollowing);
         var local = context.offsetsOf(copies);
         lagOffsets = copies.stream()
-                .flatMap(copy -> source
-                        .of(copy.name(), copy.row())
-                        .flatMap(topic ->
-                                source.lag(topic, copy.topic().partitions().size(), local))
-                        .stream())
-                .reduce(0L, Long::sum);
-        promotedWrites = LinkRows.topics(context.image(), name).entrySet().stream()
-                .filter(row -> row.getValue().getState() == LinkedTopicRow.State.PROMOTED
-                        && !row.getValue().getIsRehearsal())
-                .flatMap(row -> source.writtenSince(row.getKey(), row.getValue()).stream())
-                .reduce(0L, Long::sum);
+                .mapToLong(copy -> source.lag(copy, local).orElse(0L))
+                .sum();
+        var promoted = Maps.filterValues(LinkRows.topics(context.image(), name), TopicCopy::isPromoted);
+        promotedWrites = promoted.entrySet().stream()
+                .mapToLong(
+                        row -> source.writtenSince(row.getKey(), row.getValue()).orElse(0L))
+                .sum();
         if (link.getPaused()) {
             return report;
         }
-        progress.observe(copies, source, local);
-        progress.storeSkipped(NewTopics.plan(context, link, source).uncopied(source));
+        observe(copies, source, local);
+        storeSkipped(source.uncopied());
         try {
             if (!copies.isEmpty() && link.getGroupsCount() > 0) {
                 report.add(offsets.run(link, admin, source, copies));
             }
         } finally {
-            progress.storeIfDue();
+            storeIfDue();
         }
         // a promotion may have finished the link meanwhile
         LinkRow now = LinkTable.require(context.image(), name);
@@ -152,7 +163,7 @@ public final class LinkSync implements AutoCloseable {
         if (now.getRegistry() && !now.getIsFinished()) {
             report.add(copySchemas(now, admin));
         }
-        progress.storeFindings(report.shortened());
+        storeFindings(report.shortened());
         return report;
     }
 
@@ -179,19 +190,116 @@ public final class LinkSync implements AutoCloseable {
     private Figures measure(LinkRow link) {
         ClusterImage image = context.image();
         ProgressRow stored = LinkRows.progress(image, name);
-        List<TopicCopy> copies = LinkRows.copies(image, name);
-        long offsetsMs = link.getGroupsCount() > 0 ? progress.offsetsMs(stored) : Long.MAX_VALUE;
-        long lagMs = copies.stream()
-                .filter(TopicCopy::isFollowing)
-                .map(copy -> context.wallMs()
-                        - Math.max(
-                                copy.row().getSinceMs(), Math.min(offsetsMs, progress.completeUntilMs(copy, stored))))
-                .reduce(0L, Math::max);
-        return new Figures(
-                lagOffsets,
-                lagMs,
-                copies.stream().filter(copy -> !copy.isFollowing()).count() + stored.getSkippedCount(),
-                promotedWrites);
+
+        long offsetsMs = link.getGroupsCount() > 0 ? offsets.copiedMs(stored) : Long.MAX_VALUE;
+        long lagMs = 0;
+        long stopped = stored.getSkippedCount();
+        for (TopicCopy copy : LinkRows.copies(image, name)) {
+            if (copy.isFollowing()) {
+                long completeMs = Math.min(offsetsMs, completeUntilMs(copy, stored));
+                lagMs = Math.max(lagMs, context.wallMs() - Math.max(copy.row().getSinceMs(), completeMs));
+            } else {
+                stopped++;
+            }
+        }
+        return new Figures(lagOffsets, lagMs, stopped, promotedWrites);
+    }
+
+    /** Finds out until when each of the following copies has all that its source had. */
+    private void observe(List<TopicCopy> copies, SourceView source, Map<SourcePartition, PartitionOffsets> local) {
+        Set<UUID> ids = TopicCopy.ids(copies);
+        targets.keySet().retainAll(ids);
+        reachedMs.keySet().retainAll(ids);
+        for (TopicCopy copy : copies) {
+            removeIfReached(copy, local);
+            source.of(copy)
+                    .flatMap(source::endsOf)
+                    .ifPresent(ends -> targets.putIfAbsent(copy.id(), new Target(source.askedMs(), ends)));
+            removeIfReached(copy, local);
+        }
+    }
+
+    private void removeIfReached(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
+        Target target = targets.get(copy.id());
+        if (target != null
+                && IntStream.range(0, target.ends().size())
+                        .allMatch(number -> target.ends().get(number)
+                                <= local.getOrDefault(
+                                                new SourcePartition(copy.name(), number), PartitionOffsets.UNKNOWN)
+                                        .highWatermark())) {
+            reachedMs.put(copy.id(), target.ms());
+            targets.remove(copy.id());
+        }
+    }
+
+    /** 0 if the copy has never had all records. */
+    private long completeUntilMs(TopicCopy copy, ProgressRow stored) {
+        return Math.max(reachedMs.getOrDefault(copy.id(), 0L), LinkRows.completeUntilMs(stored, copy.name()));
+    }
+
+    /** A failover cannot ask the source which topics it leaves behind. */
+    private void storeSkipped(List<SourceTopic> topics) {
+        Map<String, Integer> skipped = topics.stream()
+                .limit(MAX_SKIPPED)
+                .collect(Collectors.toMap(SourceTopic::name, SourceTopic::partitionCount));
+        if (!LinkRows.progress(context.image(), name).getSkippedMap().equals(skipped)) {
+            update((_, row) -> row.clearSkipped().putAllSkipped(skipped));
+        }
+    }
+
+    /** A failover must name what was not copied before the source was lost. Changing texts are stored only now and then. */
+    private void storeFindings(Report found) {
+        List<String> errors = cut(found.errors());
+        List<String> notes = cut(found.notes());
+        ProgressRow stored = LinkRows.progress(context.image(), name);
+        long nowMs = context.wallMs();
+        boolean isEqual = errors.equals(stored.getErrorsList()) && notes.equals(stored.getNotesList());
+        if (errors.size() != stored.getErrorsCount()
+                || notes.size() != stored.getNotesCount()
+                || (!isEqual && Math.abs(nowMs - errorsStoredMs) >= STORE_PERIOD_MS)) {
+            update((_, row) -> row.setErrorsSinceMs(row.getErrorsCount() == 0 ? nowMs : row.getErrorsSinceMs())
+                    .clearErrors()
+                    .addAllErrors(errors)
+                    .clearNotes()
+                    .addAllNotes(notes));
+            errorsStoredMs = nowMs;
+        }
+    }
+
+    private static List<String> cut(List<String> texts) {
+        return texts.stream()
+                .map(text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."))
+                .toList();
+    }
+
+    private void update(BiFunction<ClusterImage, ProgressRow.Builder, ProgressRow.Builder> change) {
+        context.table().change((image, rows) -> {
+            if (LinkRows.link(image, name).isPresent()) {
+                rows.put(LinkRows.progressKey(name), change.apply(image, LinkRows.progress(image, name).toBuilder()));
+            }
+        });
+    }
+
+    /** Most topics share one time, so the row stays small. */
+    private void storeIfDue() {
+        boolean isRecent = Math.abs(context.wallMs() - storedMs) < STORE_PERIOD_MS;
+        if (reachedMs.isEmpty() || (isRecent && storedIds.containsAll(reachedMs.keySet()))) {
+            return;
+        }
+        update((image, row) -> {
+            ProgressRow stored = row.build();
+            Map<String, Long> times = LinkRows.copies(image, name).stream()
+                    .collect(Collectors.toMap(TopicCopy::name, copy -> completeUntilMs(copy, stored)));
+            long newest = times.values().stream().reduce(0L, Math::max);
+            long shared = times.values().stream()
+                    .filter(ms -> newest - ms < STORE_PERIOD_MS / 2)
+                    .reduce(newest, Math::min);
+            times.values().removeIf(ms -> ms >= shared);
+            row.setCompleteUntilMs(shared).setOffsetsMs(offsets.copiedMs(stored));
+            return row.clearBehind().putAllBehind(times);
+        });
+        storedIds = Set.copyOf(reachedMs.keySet());
+        storedMs = context.wallMs();
     }
 
     /** The thread disconnects and ends after its current round. */

@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Maps;
 import io.jofka.api.model.Finding;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
@@ -7,7 +8,6 @@ import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.FindingRow;
 import io.jofka.node.links.proto.LinkReport;
 import io.jofka.node.links.proto.NodeReport;
-import io.jofka.node.links.proto.PartitionNumbers;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.NodeImage;
@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** What the online brokers report about their links at one moment. */
 public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
@@ -28,38 +27,37 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
     private static final int TIMEOUT_MS = 3_000;
 
     /** Blocks. */
-    public static NodeReports collect(Platform platform, Supplier<NodeReport> local) {
-        Map<Integer, CompletableFuture<Optional<NodeReport>>> asked = new HashMap<>();
-        for (NodeImage node : platform.images().current().nodes()) {
+    static NodeReports collect(LinkContext context) {
+        Platform platform = context.platform();
+        SortedMap<Integer, CompletableFuture<Optional<NodeReport>>> asked = new TreeMap<>();
+        for (NodeImage node : context.image().nodes()) {
             if (node.id() == platform.nodeId()) {
-                asked.put(node.id(), CompletableFuture.completedFuture(Optional.of(local.get())));
-            } else if (node.broker() && !node.fenced()) {
                 asked.put(
                         node.id(),
-                        platform.net()
-                                .call(node.id(), CALL, new byte[0], TIMEOUT_MS)
-                                .thenApply(bytes -> Optional.of(
-                                        PeerRequests.parse(NodeReport.parser(), bytes, "unreadable report")))
-                                .exceptionally(_ -> Optional.empty()));
+                        CompletableFuture.completedFuture(
+                                Optional.of(context.ownReport().get())));
+            } else if (node.broker() && !node.fenced()) {
+                var answer = platform.net().call(node.id(), CALL, new byte[0], TIMEOUT_MS);
+                var report =
+                        answer.thenApply(bytes -> PeerRequests.parse(NodeReport.parser(), bytes, "unreadable report"));
+                asked.put(node.id(), report.thenApply(Optional::of).exceptionally(_ -> Optional.empty()));
             }
         }
-        SortedMap<Integer, Optional<NodeReport>> reports = new TreeMap<>();
-        asked.forEach((node, report) -> reports.put(node, report.join()));
-        return new NodeReports(reports);
+        return new NodeReports(new TreeMap<>(Maps.transformValues(asked, CompletableFuture::join)));
     }
 
     /** What the nodes have found when they last copied. */
     Report of(String link) {
         Report all = new Report();
         byNode.forEach((node, answer) -> {
-            LinkReport report = of(answer.orElse(NodeReport.getDefaultInstance()), link);
+            LinkReport report = of(answer, link);
             String prefix = "Node " + node + ": ";
             all.add("node-unavailable", answer.isEmpty() ? List.of(node) : List.of());
             report.getErrorsList().forEach(error -> all.add("copy-failed", "", prefix + error));
             for (FindingRow row : report.getFindingsList()) {
                 String message = (row.getSeverity().equals("error") ? prefix : "") + row.getMessage();
-                all.findings()
-                        .add(new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy()));
+                var finding = new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy());
+                all.findings().add(finding);
             }
         });
         return all;
@@ -78,25 +76,25 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
     /** Whether a node is committing offsets of groups for the link, or does not say. */
     boolean mayBeCommitting(String link) {
         return byNode.values().stream()
-                .anyMatch(report ->
-                        report.map(known -> of(known, link).getIsCommitting()).orElse(true));
+                .anyMatch(answer -> answer.isEmpty() || of(answer, link).getIsCommitting());
     }
 
     /** The partitions of a copy whose leaders do not know that the source's log continues theirs. */
     List<SourcePartition> uncompared(TopicCopy copy) {
         Map<Integer, Set<Integer>> compared = new HashMap<>();
-        byNode.forEach((node, report) -> report.ifPresent(known -> compared.put(
-                node,
-                Set.copyOf(of(known, copy.row().getLink())
-                        .getComparedOrDefault(copy.row().getTopicId(), PartitionNumbers.getDefaultInstance())
-                        .getNumbersList()))));
+        byNode.forEach((node, answer) -> {
+            var numbers = of(answer, copy.row().getLink())
+                    .getComparedMap()
+                    .get(copy.row().getTopicId());
+            compared.put(node, numbers == null ? Set.of() : Set.copyOf(numbers.getNumbersList()));
+        });
         return copy.topic().partitions().stream()
                 .filter(one -> !compared.getOrDefault(one.leader(), Set.of()).contains(one.partition()))
                 .map(one -> new SourcePartition(copy.name(), one.partition()))
                 .toList();
     }
 
-    private static LinkReport of(NodeReport report, String link) {
-        return report.getLinksOrDefault(link, LinkReport.getDefaultInstance());
+    private static LinkReport of(Optional<NodeReport> answer, String link) {
+        return answer.map(report -> report.getLinksMap().get(link)).orElse(LinkReport.getDefaultInstance());
     }
 }

@@ -4,18 +4,16 @@ import com.google.common.collect.Maps;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.storage.Log.TimestampedOffset;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -26,7 +24,7 @@ final class OffsetRounds {
     private static final int QUIET_ROUNDS = 6;
 
     private final LinkContext context;
-    private final Progress progress;
+
     private final long periodMs;
     private volatile boolean isCommitting;
 
@@ -37,16 +35,22 @@ final class OffsetRounds {
     private Map<SourcePartition, Long> backlog = Map.of();
 
     private int idleRounds;
+    private long copiedMs;
 
-    OffsetRounds(LinkContext context, Progress progress, long periodMs) {
+    OffsetRounds(LinkContext context, long periodMs) {
         this.context = context;
-        this.progress = progress;
+
         this.periodMs = periodMs;
     }
 
     /** Thread-safe. */
     boolean isCommitting() {
         return isCommitting;
+    }
+
+    /** When the source had the offsets that were copied last; 0 if none were. */
+    long copiedMs(ProgressRow stored) {
+        return Math.max(copiedMs, stored.getOffsetsMs());
     }
 
     /** Commits the newest snapshot that the copies have reached. An older one is kept until they have, since they may never catch up with a new one. */
@@ -81,7 +85,7 @@ final class OffsetRounds {
             Report report = groups.run(
                     snapshot.offsets(), isReached ? GroupSync.ALL_SAFE : newerThanBacklog(groups, snapshot), false);
             if (isReached) {
-                progress.offsetsCopied(snapshot.takenMs());
+                copiedMs = snapshot.takenMs();
             }
             return report;
         } finally {
@@ -95,29 +99,21 @@ final class OffsetRounds {
                 snapshot.behind(groups.local()), one -> snapshot.ends().getOrDefault(one, 0L));
         idleRounds = backlog.entrySet().containsAll(behind.entrySet()) ? idleRounds + 1 : 0;
         backlog = behind;
-        List<Long> times = idleRounds < QUIET_ROUNDS
-                        || !snapshot.heldByTransactions(groups.local()).isEmpty()
-                ? List.of()
-                : groups.source().list(behind.keySet(), OffsetSpec.maxTimestamp(), false).values().stream()
-                        .map(found -> found.timestamp())
-                        .toList();
-        if (times.size() < Math.max(1, behind.size()) || Collections.min(times) < 0) {
+        if (idleRounds < QUIET_ROUNDS
+                || !snapshot.heldByTransactions(groups.local()).isEmpty()) {
             return (_, _) -> false;
         }
-        var later = new OffsetService.Query.AtTime(Collections.max(times) + 1);
-        return (partition, from) -> {
-            var id = new TopicPartition(
-                    Objects.requireNonNull(groups.copies().get(partition.topic()))
-                            .topic()
-                            .id(),
-                    partition.number());
-            return context.platform()
-                                    .partitions()
-                                    .offsets()
-                                    .find(id, later, FetchService.Isolation.READ_UNCOMMITTED, -1)
-                            instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset first)
-                    && first.offset() >= 0
-                    && first.offset() <= from;
-        };
+        var newest = groups.source().list(behind.keySet(), OffsetSpec.maxTimestamp(), false);
+        var times = newest.values().stream().mapToLong(one -> one.timestamp()).summaryStatistics();
+        if (times.getCount() < Math.max(1, behind.size()) || times.getMin() < 0) {
+            return (_, _) -> false;
+        }
+        var later = new OffsetService.Query.AtTime(times.getMax() + 1);
+        OffsetService service = context.platform().partitions().offsets();
+        return (partition, from) ->
+                service.find(groups.id(partition), later, FetchService.Isolation.READ_UNCOMMITTED, -1)
+                                instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset first)
+                        && first.offset() >= 0
+                        && first.offset() <= from;
     }
 }

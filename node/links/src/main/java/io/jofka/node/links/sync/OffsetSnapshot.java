@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * The offsets of the source's groups, and the ends that its topics had just afterwards. Copies that have reached these ends have all that
@@ -36,28 +35,20 @@ record OffsetSnapshot(
     static Optional<OffsetSnapshot> take(
             LinkContext context, LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
         long takenMs = context.wallMs();
-        Set<SourcePartition> open = Maps.filterValues(
-                        context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark())
-                .keySet();
+        var open = Maps.filterValues(context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark());
         var offsets = admin.offsets(admin.groups(GroupSync.selection(link)), false);
         // between the two, so that the ends include the markers of all transactions that have committed the offsets
-        Set<SourcePartition> unrelated = admin.withoutPendingCommit(open);
-        List<SourceTopic> topics = copies.stream()
-                .flatMap(copy -> source.of(copy.name(), copy.row()).stream())
-                .toList();
+        Set<SourcePartition> unrelated = admin.withoutPendingCommit(open.keySet());
+        List<SourceTopic> topics = source.of(copies);
         Map<SourcePartition, Long> ends = admin.ends(topics, false);
         return ends.size() < SourceAdmin.partitions(topics).size()
                 ? Optional.empty()
-                : Optional.of(new OffsetSnapshot(takenMs, ids(copies), offsets, ends, unrelated));
-    }
-
-    private static Set<UUID> ids(List<TopicCopy> copies) {
-        return copies.stream().map(copy -> copy.topic().id()).collect(Collectors.toSet());
+                : Optional.of(new OffsetSnapshot(takenMs, TopicCopy.ids(copies), offsets, ends, unrelated));
     }
 
     /** False after one of its copies was stopped, promoted or reset. */
     boolean appliesTo(List<TopicCopy> following) {
-        return ids(following).containsAll(topics);
+        return TopicCopy.ids(following).containsAll(topics);
     }
 
     boolean isReached(Map<SourcePartition, PartitionOffsets> local) {

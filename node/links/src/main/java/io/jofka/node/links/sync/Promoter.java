@@ -1,9 +1,10 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
-import io.jofka.api.model.LinkedTopic;
 import io.jofka.api.model.Promotion;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
@@ -11,6 +12,7 @@ import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
@@ -25,110 +27,200 @@ import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
 /**
  * One promotion. A single change of the metadata makes all its topics writable, so it happens completely or not at all, whichever node
- * fails. Blocks.
- *
- * @param patterns of the topics
+ * fails. Blocks. Not thread-safe.
  */
-record Promoter(LinkContext context, LinkRow link, List<String> patterns, Supplier<NodeReports> reports) {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
+public final class Promoter {
     /** How long the response waits for the leaders of the promoted topics. */
-    private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long OPEN_MS = 30_000;
 
-    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** How long an announcement lasts for the last steps of a promotion. */
+    private static final long GRACE_MS = 60_000;
+
+    private static final long CATCH_UP_MS = 5_000;
     private static final String REHEARSAL = "It is writable, and is not copied until it is reset.";
 
-    static List<TopicCopy> selected(ClusterImage image, LinkRow link, List<String> patterns) {
-        return LinkRows.copies(image, link.getName()).stream()
-                .filter(copy -> Wildcards.matches(patterns, copy.name()))
-                .toList();
+    private final LinkContext context;
+    private final LinkRow link;
+    private final List<String> patterns;
+    private final boolean dryRun;
+    private final LinkViews views;
+    private long deadlineMs;
+    private long announcedUntilMs;
+
+    Promoter(LinkContext context, LinkRow link, List<String> patterns, boolean dryRun) {
+        this.context = context;
+        this.link = link;
+        this.patterns = patterns;
+        this.dryRun = dryRun;
+        this.views = new LinkViews(context, link);
+    }
+
+    /** Repeating it after a success changes nothing. */
+    public Promotion topics(boolean acceptsLoss, boolean isRehearsal, int waitMs) {
+        Set<String> known = views.storedTopics(Map.of()).keySet();
+        requireMatches(known, pattern -> "Link '" + link.getName() + "' has no copy that matches '" + pattern + "'.");
+        List<TopicCopy> copies = context.copies(link, copy -> selects(copy.name()));
+        if (copies.isEmpty() && (acceptsLoss || !lacksCopies())) {
+            Report report =
+                    new Report().add("promoted-already").add("never-copied", acceptsLoss ? skipped() : List.of());
+            return result(Sets.filter(known, this::selects), report);
+        }
+        return acceptsLoss ? acceptingLoss(copies, isRehearsal) : repeat(waitMs, this::attempt);
+    }
+
+    /** Moves only the groups, once they have stopped at the source. */
+    public Promotion groups(int waitMs) {
+        return repeat(waitMs, source -> {
+            // while a round commits, a dry run still names the other obstacles
+            Report report = awaitRound();
+            return result(List.of(), report.add(moveGroups(source, !dryRun && !report.hasErrors())));
+        });
+    }
+
+    private boolean selects(String name) {
+        return Wildcards.matches(patterns, name);
+    }
+
+    private void requireMatches(Set<String> names, UnaryOperator<String> problem) {
+        for (String one : patterns) {
+            LinkTable.check(names.stream().anyMatch(name -> Wildcards.matches(List.of(one), name)), problem.apply(one));
+        }
     }
 
     /** Whether a topic that it selects has no copy. If the source does not answer, the last round tells. */
-    boolean lacksCopies() {
+    private boolean lacksCopies() {
         try {
-            SourceView source = context.sources().ask(link, admin -> SourceView.read(context, link, admin));
-            return NewTopics.plan(context, link, source).uncopied(source).stream()
-                    .anyMatch(topic -> Wildcards.matches(patterns, topic.name()));
+            return SourceView.ask(context, link).uncopied().stream().anyMatch(topic -> selects(topic.name()));
         } catch (SourceException unavailable) {
             return !skipped().isEmpty();
         }
     }
 
     /** As of the last round. */
-    List<String> skipped() {
-        return new LinkViews(context, link)
-                .skipped().keySet().stream()
-                        .filter(name -> Wildcards.matches(patterns, name))
-                        .toList();
+    private Set<String> skipped() {
+        return Sets.filter(views.skipped().keySet(), this::selects);
     }
 
-    /** Waits until the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. */
-    Promotion planned(boolean dryRun, int waitMs) {
-        return repeat(dryRun, waitMs, this::attempt);
-    }
-
-    /** Moves only these groups, once they have stopped at the source. */
-    Promotion groups(List<String> groups, boolean dryRun, int waitMs) {
-        return repeat(dryRun, waitMs, (source, announcement) -> {
-            // while a round commits, a dry run still names the other obstacles
-            Report report = awaitRound(announcement);
-            return result(
-                    List.of(),
-                    report.add(new GroupPromoter(context, link, groups, source)
-                            .attempt(announcement.filter(_ -> !report.hasErrors()))));
-        });
-    }
-
-    /** @param attempt changes nothing without an announcement, and promotes nothing if its result has obstacles */
-    private Promotion repeat(
-            boolean dryRun, int waitMs, BiFunction<SourceAdmin, Optional<Announcement>, Promotion> attempt) {
+    /** @param attempt promotes nothing if its result has obstacles */
+    private Promotion repeat(int waitMs, Function<SourceAdmin, Promotion> attempt) {
         if (dryRun) {
-            return context.sources().ask(link, source -> attempt.apply(source, Optional.empty()));
+            return context.sources().ask(link, attempt);
         }
-        long deadlineNanos = nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
-        try (Announcement announcement = new Announcement(context, link.getName(), context.wallMs() + waitMs)) {
-            announcement.renew();
-            return context.sources().ask(link, source -> {
-                Promotion result;
-                do {
-                    result = attempt.apply(source, Optional.of(announcement));
-                } while (!result.obstacles().isEmpty() && pause(deadlineNanos));
-                if (!result.obstacles().isEmpty()) {
-                    throw new ProblemException(
-                            Fault.PRECONDITION_FAILED, "Nothing was promoted. " + String.join(" ", result.obstacles()));
-                }
-                return result;
+        deadlineMs = context.wallMs() + waitMs;
+        try {
+            announce();
+            Promotion result = context.sources()
+                    .ask(
+                            link,
+                            source -> context.poll(
+                                    deadlineMs - context.wallMs(),
+                                    () -> attempt.apply(source),
+                                    one -> one.obstacles().isEmpty()));
+            LinkTable.check(
+                    result.obstacles().isEmpty(), "Nothing was promoted. " + String.join(" ", result.obstacles()));
+            return result;
+        } finally {
+            context.table().change((image, rows) -> {
+                var own = LinkRows.link(image, link.getName())
+                        .filter(row -> row.getPromotingUntilMs() == announcedUntilMs);
+                own.ifPresent(row -> rows.put(
+                        LinkRows.linkKey(link.getName()), row.toBuilder().clearPromotingUntilMs()));
             });
         }
     }
 
-    /** The steps of a planned promotion. The first one with an error ends it, while a dry run plans all of them. */
-    private Promotion attempt(SourceAdmin source, Optional<Announcement> announcement) {
-        boolean dryRun = announcement.isEmpty();
+    /** Tells all nodes that a planned promotion is in progress. That expires by itself, in case this node fails. */
+    private void announce() {
+        announcedUntilMs = Math.max(deadlineMs, context.wallMs()) + GRACE_MS;
+        context.table().changeLink(link.getName(), row -> row.setPromotingUntilMs(announcedUntilMs));
+    }
+
+    /** Throws unless the last announcement has been in force all the time. */
+    private void requireAnnounced(ClusterImage image) {
+        long untilMs = LinkTable.require(image, link.getName()).getPromotingUntilMs();
+        LinkTable.check(
+                untilMs == announcedUntilMs && untilMs > context.wallMs(),
+                "Nothing was promoted. Another promotion of the link has begun, or the source took too long to answer.");
+    }
+
+    /** Moves all of them, or none if the report has errors. */
+    private Report moveGroups(SourceAdmin source, boolean mayApply) {
+        var sync = new GroupSync(context, link, source, LinkRows.withPromoted(context.image(), link.getName()), true);
+        Set<String> topics = sync.copies().keySet();
+        List<SourceAdmin.Group> groups = source.groups(this::selects);
+        var offsets = PromotionCheck.within(topics, source.offsets(groups, false));
+        requireMatches(
+                offsets.keySet(),
+                one -> "No group of the source that matches '" + one + "' has offsets in the topics of the link.");
+        if (offsets.size() > LinkTable.ROWS_PER_CHANGE) {
+            String problem = "At most " + LinkTable.ROWS_PER_CHANGE + " groups can be promoted at once.";
+            throw new ProblemException(Fault.POLICY_VIOLATION, problem);
+        }
+        SourceView view = SourceView.read(context, link, source);
+        Set<String> read = new HashSet<>();
+        List<SourcePartition> ahead = new ArrayList<>();
+        offsets.values()
+                .forEach(ofGroup -> ofGroup.forEach((partition, committed) -> {
+                    read.add(partition.topic());
+                    PartitionOffsets here = sync.local().getOrDefault(partition, PartitionOffsets.UNKNOWN);
+                    if (committed.offset() > here.highWatermark()) {
+                        ahead.add(partition);
+                    }
+                }));
+        var different =
+                Maps.filterValues(sync.copies(), one -> read.contains(one.name()) && !hasSameRecords(view, one));
+        Report report = new Report().add("records-differ", different.keySet().stream());
+        report.add("groups-ahead", ahead.stream());
+        PromotionCheck.requireStopped(source, groups, topics, offsets, report);
+        boolean applies = mayApply
+                && !report.hasErrors()
+                && !sync.run(offsets, GroupSync.ALL_SAFE, true).hasErrors();
+        report.add(sync.run(offsets, GroupSync.ALL_SAFE, !applies));
+        if (applies && !report.hasErrors()) {
+            context.table().change((image, rows) -> {
+                requireAnnounced(image);
+                offsets.forEach((group, atSource) -> rows.put(
+                        LinkRows.groupKey(link.getName(), group),
+                        MovedGroupRow.newBuilder().putAllChecksums(GroupOwners.checksums(atSource))));
+            });
+        }
+        return report.add("groups-promoted", offsets.keySet());
+    }
+
+    private static boolean hasSameRecords(SourceView view, TopicCopy copy) {
+        boolean isUnchanged = view.writtenSince(copy.name(), copy.row()).equals(Optional.of(0L));
+        return view.of(copy).isPresent() && (TopicCopy.isPromoted(copy.row()) ? isUnchanged : copy.isFollowing());
+    }
+
+    /**
+     * Checks that the copies equal the source, copies the offsets of groups, and promotes if the source has not changed meanwhile. The first
+     * step with an error ends it, while a dry run plans all of them.
+     */
+    private Promotion attempt(SourceAdmin source) {
         PromotionCheck check = check(source);
         Report report = check.report();
         List<Supplier<Report>> steps = List.of(
-                () -> new LinkNotes(context, link).of(source, check.sourceTopics()),
+                () -> views.notes(source, check.sourceTopics()),
                 () -> link.getAcls() ? AclSync.run(context, link, source.acls(), dryRun) : new Report(),
                 () -> link.getRegistry() ? new SchemaSync(context).run(link, source.registry(), dryRun) : new Report(),
-                () -> awaitRound(announcement),
+                this::awaitRound,
                 () -> new GroupSync(context, link, source, check.copies(), false)
                         .run(check.offsets(), GroupSync.ALL_SAFE, dryRun),
-                () -> copyRemainingOffsets(source, check, dryRun),
+                () -> copyRemainingOffsets(source, check),
                 () -> new Report().addIf(!dryRun && !check.isConfirmedBy(check(source)), "source-in-use"));
         for (Supplier<Report> step : steps) {
             if (dryRun || !report.hasErrors()) {
@@ -137,58 +229,53 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         }
         addChange(check.copies(), false, report);
         if (!dryRun && !report.hasErrors()) {
-            promote(check.copies(), check.local(), false, announcement.get()::require, report);
+            promote(check.copies(), check.local(), false, this::requireAnnounced, report);
         }
-        return result(check.copies(), report);
+        return result(TopicCopy.names(check.copies()), report);
     }
 
-    private Report awaitRound(Optional<Announcement> announcement) {
-        announcement.ifPresent(Announcement::renew);
-        return new Report()
-                .addIf(announcement.isPresent() && reports.get().mayBeCommitting(link.getName()), "round-running");
+    private Report awaitRound() {
+        if (dryRun) {
+            return new Report();
+        }
+        announce();
+        return new Report().addIf(NodeReports.collect(context).mayBeCommitting(link.getName()), "round-running");
     }
 
     /** An application whose results are promoted may read other copies, and would write its last results again if its offsets were a round old. */
-    private Report copyRemainingOffsets(SourceAdmin source, PromotionCheck check, boolean dryRun) {
-        List<TopicCopy> copies = LinkRows.copies(context.image(), link.getName()).stream()
-                .filter(copy -> copy.isFollowing() && !Wildcards.matches(patterns, copy.name()))
-                .toList();
+    private Report copyRemainingOffsets(SourceAdmin source, PromotionCheck check) {
+        List<TopicCopy> copies = context.copies(link, copy -> copy.isFollowing() && !selects(copy.name()));
         if (copies.isEmpty() || link.getGroupsCount() == 0) {
             return new Report();
         }
-        Optional<OffsetSnapshot> snapshot = OffsetSnapshot.take(context, link, source, check.source(), copies);
-        if (snapshot.isEmpty()) {
+        OffsetSnapshot snapshot = OffsetSnapshot.take(context, link, source, check.source(), copies)
+                .orElse(null);
+        if (snapshot == null) {
             return new Report().add("offsets-without-leader");
+        } else if (PromotionCheck.within(Set.copyOf(TopicCopy.names(copies)), snapshot.offsets())
+                .isEmpty()) {
+            return new Report();
         }
-        long deadlineNanos = nanos() + CATCH_UP_NANOS;
-        GroupSync groups;
-        do {
-            groups = new GroupSync(context, link, source, copies, false);
-            if (PromotionCheck.within(groups.copies().keySet(), snapshot.get().offsets())
-                    .isEmpty()) {
-                return new Report();
-            } else if (snapshot.get().isReached(groups.local())) {
-                return groups.run(snapshot.get().offsets(), GroupSync.ALL_SAFE, dryRun);
-            }
-        } while (pause(deadlineNanos));
-        return snapshot.get().obstacles(groups.local());
+        Supplier<GroupSync> read = () -> new GroupSync(context, link, source, copies, false);
+        GroupSync groups = context.poll(CATCH_UP_MS, read, one -> snapshot.isReached(one.local()));
+        Report obstacles = snapshot.obstacles(groups.local());
+        return obstacles.hasErrors() ? obstacles : groups.run(snapshot.offsets(), GroupSync.ALL_SAFE, dryRun);
     }
 
     private PromotionCheck check(SourceAdmin source) {
         return PromotionCheck.run(
-                context, LinkTable.require(context.table().latest(), link.getName()), patterns, source, reports.get());
+                context, LinkTable.require(context.table().latest(), link.getName()), patterns, source);
     }
 
     /** Promotes what is here, without asking the source. */
-    Promotion acceptingLoss(boolean isRehearsal, boolean dryRun) {
-        List<TopicCopy> copies = selected(context.image(), link, patterns);
+    private Promotion acceptingLoss(List<TopicCopy> copies, boolean isRehearsal) {
         var local = context.offsetsOf(copies);
-        Report report = losses(copies, local).add(new LinkNotes(context, link).general());
+        Report report = losses(copies, local).add(views.notes());
         addChange(copies, isRehearsal, report);
         if (!dryRun) {
             promote(copies, local, isRehearsal, _ -> {}, report);
         }
-        return result(copies, report);
+        return result(TopicCopy.names(copies), report);
     }
 
     /** What a promotion without the source loses, from what the last rounds have stored. */
@@ -209,21 +296,17 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
             }
         }
         byTime.forEach((ms, names) -> report.add(
-                ms == 0 ? "never-complete" : "records-missing",
-                Sentences.list(names),
-                Instant.ofEpochMilli(ms).toString()));
-        var open = Maps.filterValues(local, one -> one.lastStableOffset() < one.highWatermark()).entrySet().stream();
-        report.add(
-                "transactions-aborted",
-                open.map(one -> one.getKey() + " (offset " + one.getValue().lastStableOffset() + ")"));
+                ms == 0 ? "never-complete" : "records-missing", Sentences.list(names), "" + Instant.ofEpochMilli(ms)));
+        var open = Maps.filterValues(local, one -> one.lastStableOffset() < one.highWatermark());
+        var places = Maps.transformEntries(open, (one, at) -> one + " (offset " + at.lastStableOffset() + ")");
+        report.add("transactions-aborted", places.values().stream());
         String time = "they had at " + Instant.ofEpochMilli(progress.getOffsetsMs()) + " or a little later";
         return report.add("offsets-older", "", progress.getOffsetsMs() == 0 ? "were copied last" : time);
     }
 
     private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
-        boolean isLast = copies.size()
-                == LinkRows.copies(context.image(), link.getName()).size();
-        report.change("Make these topics writable: %s.", copies.stream().map(TopicCopy::name));
+        boolean isLast = copies.size() == context.copies(link).size();
+        report.change("Make these topics writable: %s.", TopicCopy.names(copies));
         report.addIf(isRehearsal, "rehearsal").addIf(isLast && !isRehearsal, "link-finished");
         report.addIf(!isLast && !isRehearsal && link.getAcls() && !link.getIsStandby(), "acls-held-back");
     }
@@ -237,12 +320,12 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         context.table().change((image, rows) -> {
             precondition.accept(image);
             for (TopicCopy copy : copies) {
-                LinkedTopicRow row = LinkTables.row(image, copy.name())
-                        .filter(now -> now.getTopicId().equals(copy.row().getTopicId()))
-                        .filter(now -> NewTopics.isSettled(now, image))
-                        .orElseThrow(() -> new ProblemException(
-                                Fault.PRECONDITION_FAILED,
-                                "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile."));
+                var now = LinkTables.row(image, copy.name())
+                        .filter(one ->
+                                one.getTopicId().equals(copy.row().getTopicId()) && SourceView.isSettled(one, image));
+                LinkTable.check(
+                        now.isPresent(), "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile.");
+                LinkedTopicRow row = now.orElseThrow();
                 LinkedTopicRow.Builder promoted = row.toBuilder().setIsRehearsal(isRehearsal);
                 if (row.getState() != LinkedTopicRow.State.PROMOTED) {
                     promoted.setState(LinkedTopicRow.State.PROMOTED).clearConfigs();
@@ -251,19 +334,15 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
                 // the end of a copy that has diverged does not tell which records it lacks
                 String detail =
                         row.getState() == LinkedTopicRow.State.DIVERGED ? "It had diverged. " + row.getDetail() : "";
-                rows.put(
-                        LinkRows.topicKey(copy.name()),
-                        promoted.setDetail(isRehearsal ? REHEARSAL : detail).build());
+                rows.put(LinkRows.topicKey(copy.name()), promoted.setDetail(isRehearsal ? REHEARSAL : detail));
             }
             if (!isRehearsal && LinkRows.copies(image, link.getName()).size() == copies.size()) {
-                rows.put(
-                        LinkRows.linkKey(link.getName()),
-                        LinkTable.require(image, link.getName()).toBuilder()
-                                .setIsFinished(true)
-                                .build());
+                LinkRow now = LinkTable.require(image, link.getName());
+                rows.put(LinkRows.linkKey(link.getName()), now.toBuilder().setIsFinished(true));
             }
         });
-        report.add("leaders-pending", awaitLeaders(copies));
+        List<TopicImage> waiting = new ArrayList<>(Lists.transform(copies, TopicCopy::topic));
+        report.add("leaders-pending", context.poll(OPEN_MS, () -> removeWritable(waiting), List::isEmpty));
     }
 
     private static void addEnds(
@@ -278,36 +357,19 @@ record Promoter(LinkContext context, LinkRow link, List<String> patterns, Suppli
         }
     }
 
-    /** Returns the topics that are not writable in time. */
-    private List<String> awaitLeaders(List<TopicCopy> copies) {
-        long deadlineNanos = nanos() + OPEN_NANOS;
-        List<TopicImage> waiting =
-                new ArrayList<>(copies.stream().map(TopicCopy::topic).toList());
-        do {
-            var offsets = context.offsets(waiting);
-            waiting.removeIf(topic -> topic.partitions().stream()
-                    .map(one -> offsets.get(new SourcePartition(topic.name(), one.partition())))
-                    .allMatch(one -> one != null && !CopyEpochs.isCopy(one.leaderEpoch())));
-        } while (!waiting.isEmpty() && pause(deadlineNanos));
+    /** Returns the names of the others. */
+    private List<String> removeWritable(List<TopicImage> waiting) {
+        var offsets = context.offsets(waiting);
+        waiting.removeIf(topic -> topic.partitions().stream()
+                .map(one -> offsets.get(new SourcePartition(topic.name(), one.partition())))
+                .allMatch(one -> one != null && !CopyEpochs.isCopy(one.leaderEpoch())));
         return waiting.stream().map(TopicImage::name).toList();
     }
 
-    private Promotion result(List<TopicCopy> copies, Report report) {
-        Map<String, LinkedTopic> views = new LinkViews(context, link).storedTopics();
-        views.keySet().retainAll(copies.stream().map(TopicCopy::name).collect(Collectors.toSet()));
+    private Promotion result(Collection<String> names, Report report) {
+        var topics = Maps.filterKeys(views.storedTopics(Map.of()), Set.copyOf(names)::contains)
+                .values();
         List<Finding> findings = report.findings().stream().distinct().toList();
-        return new Promotion(
-                List.copyOf(views.values()), report.errors(), report.notes(), report.firstChanges(), findings);
-    }
-
-    /** Returns false if the time is up. */
-    private boolean pause(long deadlineNanos) {
-        long leftNanos = deadlineNanos - nanos();
-        LockSupport.parkNanos(Math.min(POLL_NANOS, leftNanos));
-        return leftNanos > 0 && !Thread.currentThread().isInterrupted();
-    }
-
-    private long nanos() {
-        return context.platform().clock().nanos();
+        return new Promotion(List.copyOf(topics), report.errors(), report.notes(), report.firstChanges(), findings);
     }
 }

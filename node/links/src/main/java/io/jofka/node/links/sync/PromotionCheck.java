@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Collections2;
 import io.jofka.api.model.Finding;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
@@ -10,13 +11,10 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
-import io.jofka.node.metadata.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * One comparison of copies with their source, before a planned promotion.
@@ -31,31 +29,28 @@ record PromotionCheck(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Report report) {
 
-    static PromotionCheck run(
-            LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin, NodeReports reports) {
+    static PromotionCheck run(LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin) {
+        NodeReports reports = NodeReports.collect(context);
         SourceView source = SourceView.read(context, link, admin);
-        List<TopicCopy> copies = Promoter.selected(context.image(), link, patterns);
-        Set<String> names = copies.stream().map(TopicCopy::name).collect(Collectors.toSet());
+        List<TopicCopy> copies = context.copies(link, copy -> Wildcards.matches(patterns, copy.name()));
+        Set<String> names = Set.copyOf(TopicCopy.names(copies));
         List<SourceAdmin.Group> groups =
                 link.getGroupsCount() == 0 ? List.of() : admin.groups(GroupSync.selection(link));
         PromotionCheck check = new PromotionCheck(
                 copies, source, context.offsetsOf(copies), within(names, admin.offsets(groups, false)), new Report());
         check.report.addIf(link.getPaused(), "link-paused");
-        NewTopics plan = NewTopics.plan(context, link, source);
+        SourceView.Plan plan = source.plan();
         plan.skipped().entrySet().stream()
                 .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
                 .limit(Sentences.MAX_ITEMS)
                 .forEach(topic -> check.report.add("topic-skipped", topic.getKey(), topic.getValue()));
-        check.report.add(
-                "topics-not-copied",
-                plan.planned().stream().map(SourceTopic::name).filter(name -> Wildcards.matches(patterns, name)));
-        check.topics(new TopicSync(context, link, source), context.image());
+        var planned = plan.planned().stream().map(SourceTopic::name);
+        check.report.add("topics-not-copied", planned.filter(name -> Wildcards.matches(patterns, name)));
+        check.topics(new TopicSync(context, link, source));
         check.partitions(admin.ends(check.sourceTopics(), true), reports);
         requireStopped(admin, groups, names, check.offsets, check.report);
         if (check.report.hasErrors()) {
-            reports.of(link.getName()).findings().stream()
-                    .filter(Finding::blocks)
-                    .forEach(check.report.findings()::add);
+            check.report.addAll(Collections2.filter(reports.of(link.getName()).findings(), Finding::blocks));
         }
         return check;
     }
@@ -67,11 +62,8 @@ record PromotionCheck(
             Set<String> topics,
             Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
             Report report) {
-        report.add(
-                "source-has-members",
-                groups.stream()
-                        .filter(group -> group.hasMembers() && offsets.containsKey(group.name()))
-                        .map(SourceAdmin.Group::name));
+        var running = groups.stream().filter(group -> group.hasMembers() && offsets.containsKey(group.name()));
+        report.add("source-has-members", running.map(SourceAdmin.Group::name));
         report.addIf(
                 !report.hasErrors() && !offsets.equals(within(topics, admin.offsets(groups, true))), "source-commits");
     }
@@ -84,18 +76,16 @@ record PromotionCheck(
     }
 
     List<SourceTopic> sourceTopics() {
-        return copies.stream()
-                .flatMap(copy -> source.of(copy.name(), copy.row()).stream())
-                .toList();
+        return source.of(copies);
     }
 
-    private void topics(TopicSync sync, ClusterImage image) {
+    private void topics(TopicSync sync) {
         List<String> different = new ArrayList<>();
         for (TopicCopy copy : copies) {
             if (!copy.isFollowing()) {
                 report.add("copy-stopped", copy.name(), copy.stopReason());
-            } else if (source.of(copy.name(), copy.row()).isEmpty()
-                    || !sync.updated(image, copy.name(), copy.row()).equals(Optional.of(copy.row()))
+            } else if (source.of(copy).isEmpty()
+                    || !sync.isUpToDate(copy.name(), copy.row())
                     || copy.topic().partitions().size() < copy.row().getPartitions()
                     || !CopiedConfigs.changes(copy).isEmpty()) {
                 different.add(copy.name());
@@ -121,9 +111,7 @@ record PromotionCheck(
                 open.add(partition);
             }
         }
-        report.add("no-leader", silent);
-        report.add("ends-differ", unequal);
-        report.add("open-transaction", open);
+        report.add("no-leader", silent).add("ends-differ", unequal).add("open-transaction", open);
         if (!report.hasErrors()) {
             report.add("not-compared", copies.stream().flatMap(copy -> reports.uncompared(copy).stream()));
         }

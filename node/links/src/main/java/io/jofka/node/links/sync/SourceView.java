@@ -8,16 +8,25 @@ import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.TopicCopy;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
@@ -30,31 +39,46 @@ import org.apache.kafka.clients.admin.OffsetSpec;
  * @param copies the topics that are copies at the source, as they are on the way back
  */
 record SourceView(
+        LinkContext context,
+        LinkRow link,
         long askedMs,
         SortedMap<String, SourceTopic> topics,
         Map<SourcePartition, Long> ends,
         Map<SourcePartition, Long> starts,
         Set<String> copies) {
+    /**
+     * @param created the topics that do not exist here
+     * @param adopted those that exist here and become copies
+     * @param skipped the reason by name
+     */
+    record Plan(List<SourceTopic> created, Map<SourceTopic, TopicImage> adopted, SortedMap<String, String> skipped) {
+        /** Those that will be copied. */
+        List<SourceTopic> planned() {
+            return Stream.concat(created.stream(), adopted.keySet().stream()).toList();
+        }
+    }
+
+    static SourceView ask(LinkContext context, LinkRow link) {
+        return context.sources().ask(link, source -> read(context, link, source));
+    }
+
     static SourceView read(LinkContext context, LinkRow link, SourceAdmin source) {
         Set<String> known = LinkRows.topics(context.image(), link.getName()).keySet();
         long askedMs = context.wallMs();
         SortedMap<String, SourceTopic> topics = source.topics(name -> known.contains(name) || selects(link, name));
         List<SourcePartition> partitions = SourceAdmin.partitions(topics.values());
         var ends = source.list(partitions, OffsetSpec.latest(), false);
-        var starts = source.list(
-                LinkRows.hasPromoted(context.image(), link.getName()) ? partitions : List.of(),
-                OffsetSpec.earliest(),
-                false);
-        return new SourceView(
-                askedMs,
-                topics,
-                Map.copyOf(Maps.transformValues(ends, ListOffsetsResultInfo::offset)),
-                Map.copyOf(Maps.transformValues(starts, ListOffsetsResultInfo::offset)),
-                ends.entrySet().stream()
-                        .filter(end ->
-                                CopyEpochs.isCopy(end.getValue().leaderEpoch().orElse(0)))
-                        .map(end -> end.getKey().topic())
-                        .collect(Collectors.toSet()));
+        boolean hasPromoted = LinkRows.hasPromoted(context.image(), link.getName());
+        var starts = source.list(hasPromoted ? partitions : List.of(), OffsetSpec.earliest(), false);
+        var ofCopies = Maps.filterValues(
+                ends, end -> CopyEpochs.isCopy(end.leaderEpoch().orElse(0)));
+        Set<String> copies =
+                ofCopies.keySet().stream().map(SourcePartition::topic).collect(Collectors.toSet());
+        return new SourceView(context, link, askedMs, topics, offsets(ends), offsets(starts), copies);
+    }
+
+    private static Map<SourcePartition, Long> offsets(Map<SourcePartition, ListOffsetsResultInfo> found) {
+        return Map.copyOf(Maps.transformValues(found, ListOffsetsResultInfo::offset));
     }
 
     /** Programs begin the names of their hidden topics with two underscores, so such a name needs a pattern that begins so. */
@@ -72,12 +96,25 @@ record SourceView(
         return Optional.ofNullable(topics.get(name)).filter(topic -> topic.hasId(row.getSourceTopicId()));
     }
 
+    Optional<SourceTopic> of(TopicCopy copy) {
+        return of(copy.name(), copy.row());
+    }
+
+    List<SourceTopic> of(List<TopicCopy> local) {
+        return local.stream().flatMap(copy -> of(copy).stream()).toList();
+    }
+
     /** Empty if a partition has not answered. */
     Optional<List<Long>> endsOf(SourceTopic topic) {
         List<Long> found = topic.partitions().stream()
-                .flatMap(partition -> Optional.ofNullable(ends.get(partition)).stream())
+                .map(ends::get)
+                .filter(Objects::nonNull)
                 .toList();
         return Optional.of(found).filter(all -> all.size() == topic.partitionCount());
+    }
+
+    Optional<Long> lag(TopicCopy copy, Map<SourcePartition, PartitionOffsets> local) {
+        return of(copy).flatMap(topic -> lag(topic, copy.topic().partitions().size(), local));
     }
 
     /** The offsets that the source has, and the local partitions lack. Empty if a partition on either side has not answered. */
@@ -102,14 +139,13 @@ record SourceView(
     SortedMap<Integer, Long> writtenFrom(String name, LinkedTopicRow promoted) {
         SortedMap<Integer, Long> from = new TreeMap<>();
         List<Long> known = of(name, promoted).isPresent() ? promoted.getPromotedEndsList() : List.of();
-        Optional.ofNullable(topics.get(name))
-                .filter(_ -> !copies.contains(name))
-                .ifPresent(topic -> topic.partitions().forEach(one -> {
-                    long end = one.number() < known.size() ? known.get(one.number()) : 0;
-                    if (ends.getOrDefault(one, 0L) > end) {
-                        from.put(one.number(), end);
-                    }
-                }));
+        SourceTopic topic = topics.get(name);
+        for (var one : topic == null || copies.contains(name) ? List.<SourcePartition>of() : topic.partitions()) {
+            long end = one.number() < known.size() ? known.get(one.number()) : 0;
+            if (ends.getOrDefault(one, 0L) > end) {
+                from.put(one.number(), end);
+            }
+        }
         return from;
     }
 
@@ -120,5 +156,74 @@ record SourceView(
                 .map(all -> writtenFrom(name, promoted).entrySet().stream()
                         .mapToLong(from -> all.get(from.getKey()) - from.getValue())
                         .sum());
+    }
+
+    /** What happens to the topics that the link selects and does not copy yet. */
+    Plan plan() {
+        return plan(List.of());
+    }
+
+    /** @param replaced links that count as deleted */
+    Plan plan(List<String> replaced) {
+        ClusterImage image = context.image();
+        boolean isInUse = !replaced.contains(link.getName()) && LinkRows.hasPromoted(image, link.getName());
+        Plan plan = new Plan(new ArrayList<>(), new LinkedHashMap<>(), new TreeMap<>());
+        for (SourceTopic topic : topics.values()) {
+            Optional<TopicImage> local = image.topic(topic.name());
+            Optional<LinkedTopicRow> row =
+                    LinkTables.row(image, topic.name()).filter(known -> !replaced.contains(known.getLink()));
+            // on the way back, the source has copies of the topics that were created here
+            boolean isNew = selects(link, topic.name())
+                    && !(isInUse && copies.contains(topic.name()))
+                    && row.filter(known -> isSettled(known, image)).isEmpty();
+            String owner = row.map(LinkedTopicRow::getLink).orElse(link.getName());
+            Optional<String> obstacle = owner.equals(link.getName())
+                    ? (isNew ? obstacle(topic, local, isInUse) : Optional.empty())
+                    : Optional.of(
+                            "It belongs to link " + owner + ". Delete that link once all its topics are promoted.");
+            if (obstacle.isPresent()) {
+                plan.skipped.put(topic.name(), obstacle.get());
+            } else if (isNew) {
+                local.ifPresentOrElse(here -> plan.adopted.put(topic, here), () -> plan.created.add(topic));
+            }
+        }
+        return plan;
+    }
+
+    /** A copy that was deleted here is copied again. A promoted topic never is. */
+    static boolean isSettled(LinkedTopicRow row, ClusterImage image) {
+        return TopicCopy.isPromoted(row)
+                || image.topic(UUID.fromString(row.getTopicId())).isPresent();
+    }
+
+    private Optional<String> obstacle(SourceTopic topic, Optional<TopicImage> local, boolean isInUse) {
+        int count = local.map(here -> here.partitions().size()).orElse(0);
+        if (isInUse && local.isPresent()) {
+            // clients may have created it here after the promotion, and then it must not be deleted
+            return Optional.of(
+                    "Only the source has its records, from the first offset. The topic here is another one.");
+        } else if (link.getIsFinished()) {
+            return Optional.of("The source has got it since the link has finished. Resume the link to have it copied.");
+        } else if (count > topic.partitionCount()) {
+            return Optional.of("It exists here with more partitions. Delete it here to have it copied.");
+        } else if (local.isEmpty() || link.getAdopt()) {
+            return Optional.empty();
+        }
+        var offsets = context.offsets(List.of(local.get())).values();
+        if (offsets.stream().anyMatch(one -> one.logEndOffset() > 0)) {
+            return Optional.of("It exists here with records. Delete it here, or create the link with adopt"
+                    + " if the source continues these records.");
+        }
+        return Optional.of("It exists here, and not all its partitions have a leader.")
+                .filter(_ -> offsets.size() < count);
+    }
+
+    /** Those that are skipped or planned, sorted by name. */
+    List<SourceTopic> uncopied() {
+        Plan plan = plan();
+        Set<SourceTopic> planned = Set.copyOf(plan.planned());
+        return topics.values().stream()
+                .filter(topic -> plan.skipped.containsKey(topic.name()) || planned.contains(topic))
+                .toList();
     }
 }

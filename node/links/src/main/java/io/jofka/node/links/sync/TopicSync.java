@@ -1,11 +1,17 @@
 package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Wildcards;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.groups.copy.OffsetPlan;
+import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
@@ -17,82 +23,70 @@ import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.rest.ProblemException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Gives this cluster the topics, partitions and settings of a link's source. Any nodes may run it at the same time. */
 record TopicSync(LinkContext context, LinkRow link, SourceView source) {
+    private static final long COMPARISON_MS = 120_000;
     private static final String GONE =
             "The source has deleted the topic or created it again, or the link's user may no longer describe it.";
 
     Report run() {
-        NewTopics plan = NewTopics.plan(context, link, source);
+        SourceView.Plan plan = source.plan();
         Report errors = new Report();
-        inParts(plan.created(), some -> follow(create(some, false, errors), Set.of()));
-        inParts(List.copyOf(plan.adopted().entrySet()), this::adopt);
-        List<String> outdated = LinkRows.topics(context.image(), link.getName()).entrySet().stream()
-                .filter(row ->
-                        !updated(context.image(), row.getKey(), row.getValue()).equals(Optional.of(row.getValue())))
-                .map(Map.Entry::getKey)
-                .toList();
-        inParts(outdated, this::update);
-        LinkRows.copies(context.image(), link.getName()).forEach(copy -> adapt(copy, errors));
+        LinkTable.parts(plan.created()).forEach(some -> follow(create(some, false, errors), Set.of()));
+        for (List<SourceTopic> some : LinkTable.parts(plan.adopted().keySet())) {
+            var local = Maps.filterKeys(plan.adopted(), some::contains);
+            var withRecords =
+                    local.values().stream().filter(this::mayHaveRecords).map(TopicImage::id);
+            follow(Maps.transformValues(local, TopicImage::id), withRecords.collect(Collectors.toSet()));
+        }
+        var rows = LinkRows.topics(context.image(), link.getName());
+        rows.entrySet().removeIf(row -> isUpToDate(row.getKey(), row.getValue()));
+        LinkTable.parts(rows.keySet()).forEach(this::update);
+        context.copies(link).forEach(copy -> adapt(copy, errors));
         return errors;
     }
 
-    private static <T> void inParts(List<T> all, Consumer<List<T>> action) {
-        Lists.partition(all, LinkTable.ROWS_PER_CHANGE).forEach(action);
+    boolean isUpToDate(String name, LinkedTopicRow row) {
+        return updated(context.image(), name, row).equals(Optional.of(row));
     }
 
     /** Returns the ids of the new topics. */
     Map<SourceTopic, UUID> create(List<SourceTopic> topics, boolean validateOnly, Report errors) {
         int replicas = link.getReplicationFactor() > 0 ? link.getReplicationFactor() : -1;
-        List<TopicAdmin.TopicSpec> specs = topics.stream()
-                .map(topic -> new TopicAdmin.TopicSpec(
-                        topic.name(),
-                        topic.partitionCount(),
-                        replicas,
-                        Map.of(),
-                        configs(topic).ofNewTopic(link)))
-                .toList();
-        var outcomes = admin().createTopics(specs, validateOnly, LinkTable.TIMEOUT_MS)
-                .join()
-                .outcomes();
+        List<TopicAdmin.TopicSpec> specs = new ArrayList<>();
+        for (SourceTopic topic : topics) {
+            var configs = CopiedConfigs.of(topic, context).ofNewTopic(link);
+            specs.add(new TopicAdmin.TopicSpec(topic.name(), topic.partitionCount(), replicas, Map.of(), configs));
+        }
+        var result = admin().createTopics(specs, validateOnly, LinkTable.TIMEOUT_MS);
+        var outcomes = result.join().outcomes().iterator();
         Map<SourceTopic, UUID> created = new HashMap<>();
-        for (int i = 0; i < topics.size(); i++) {
-            switch (outcomes.get(i)) {
-                case Outcome.Ok<CreatedTopic> ok ->
-                    created.put(topics.get(i), ok.value().id());
+        for (SourceTopic topic : topics) {
+            switch (outcomes.next()) {
+                case Outcome.Ok<CreatedTopic>(CreatedTopic here) -> created.put(topic, here.id());
                 case Outcome.Rejected<CreatedTopic> no when no.fault() == Fault.TOPIC_ALREADY_EXISTS -> {}
                 case Outcome.Rejected<CreatedTopic> no ->
-                    errors.add(
-                            "topic-failed",
-                            topics.get(i).name(),
-                            Sentences.withFullStop("created here: " + no.detail()));
+                    errors.add("topic-failed", topic.name(), Sentences.withFullStop("created here: " + no.detail()));
             }
         }
         return created;
-    }
-
-    private void adopt(List<Map.Entry<SourceTopic, TopicImage>> topics) {
-        follow(
-                topics.stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, one -> one.getValue().id())),
-                topics.stream()
-                        .map(Map.Entry::getValue)
-                        .filter(this::mayHaveRecords)
-                        .map(TopicImage::id)
-                        .collect(Collectors.toSet()));
     }
 
     private boolean mayHaveRecords(TopicImage topic) {
@@ -110,46 +104,39 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             long nowMs = context.wallMs();
             ProgressRow.Builder progress = LinkRows.progress(image, link.getName()).toBuilder();
             topics.forEach((topic, id) -> {
-                if (LinkTables.row(image, topic.name())
-                        .filter(row -> !row.getLink().equals(link.getName()) || NewTopics.isSettled(row, image))
-                        .isEmpty()) {
-                    rows.put(
-                            LinkRows.topicKey(topic.name()),
-                            LinkedTopicRow.newBuilder()
-                                    .setLink(link.getName())
-                                    .setTopicId(id.toString())
-                                    .setSourceTopicId(topic.id())
-                                    .setPartitions(topic.partitionCount())
-                                    .putAllConfigs(configs(topic).values())
-                                    .setSinceMs(nowMs)
-                                    .setHadRecords(withRecords.contains(id))
-                                    .build());
+                var known = LinkTables.row(image, topic.name());
+                if (known.stream()
+                        .allMatch(row -> row.getLink().equals(link.getName()) && !SourceView.isSettled(row, image))) {
+                    var row =
+                            LinkedTopicRow.newBuilder().setLink(link.getName()).setTopicId(id.toString());
+                    row.setSourceTopicId(topic.id()).setSinceMs(nowMs).setHadRecords(withRecords.contains(id));
+                    rows.put(LinkRows.topicKey(topic.name()), following(row, topic));
                     progress.putBehind(topic.name(), 0);
                 }
             });
-            rows.put(LinkRows.progressKey(link.getName()), progress.build());
+            rows.put(LinkRows.progressKey(link.getName()), progress);
         });
     }
 
     private void update(List<String> names) {
         context.table()
-                .change((image, rows) -> names.forEach(name -> LinkTables.row(image, name)
-                        .filter(row -> row.getLink().equals(link.getName()))
-                        .ifPresent(row -> updated(image, name, row)
-                                .ifPresentOrElse(
-                                        next -> rows.put(LinkRows.topicKey(name), next),
-                                        () -> rows.remove(LinkRows.topicKey(name))))));
-        names.stream()
-                .filter(name -> LinkTables.row(context.image(), name)
-                        .filter(row -> row.getState() == LinkedTopicRow.State.SOURCE_GONE)
-                        .isPresent())
-                .forEach(name ->
-                        context.table().reportStop(link.getName(), name, LinkedTopicRow.State.SOURCE_GONE, GONE));
+                .change((image, rows) -> names.forEach(name -> {
+                    String key = LinkRows.topicKey(name);
+                    LinkTables.row(image, name)
+                            .filter(row -> row.getLink().equals(link.getName()))
+                            .ifPresent(row -> updated(image, name, row)
+                                    .ifPresentOrElse(next -> rows.put(key, next.toBuilder()), () -> rows.remove(key)));
+                }));
+        for (String name : names) {
+            LinkTables.row(context.image(), name)
+                    .filter(row -> row.getState() == LinkedTopicRow.State.SOURCE_GONE)
+                    .ifPresent(row -> context.table().reportStop(link.getName(), name, row.getState(), GONE));
+        }
     }
 
     /** The row as the source makes it; empty if its copy was deleted. A stopped copy keeps its settings, like its records. */
-    Optional<LinkedTopicRow> updated(ClusterImage image, String name, LinkedTopicRow row) {
-        if (!NewTopics.isSettled(row, image)) {
+    private Optional<LinkedTopicRow> updated(ClusterImage image, String name, LinkedTopicRow row) {
+        if (!SourceView.isSettled(row, image)) {
             return Optional.empty();
         }
         boolean followsSource =
@@ -158,31 +145,28 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         if (!followsSource || row.getSinceMs() > source.askedMs()) {
             return Optional.of(row);
         }
-        return Optional.of(source.of(name, row)
-                .map(topic -> row.toBuilder()
-                        .setState(LinkedTopicRow.State.FOLLOWING)
-                        .clearDetail()
-                        .setPartitions(Math.max(row.getPartitions(), topic.partitionCount()))
-                        .clearConfigs()
-                        .putAllConfigs(configs(topic).values()))
-                .orElseGet(() -> row.toBuilder()
-                        .setState(LinkedTopicRow.State.SOURCE_GONE)
-                        .setDetail(GONE))
-                .build());
+        var gone = row.toBuilder().setState(LinkedTopicRow.State.SOURCE_GONE).setDetail(GONE);
+        var next = source.of(name, row).map(topic -> following(row.toBuilder(), topic));
+        return Optional.of(next.orElse(gone).build());
+    }
+
+    private LinkedTopicRow.Builder following(LinkedTopicRow.Builder row, SourceTopic topic) {
+        row.setState(LinkedTopicRow.State.FOLLOWING).clearDetail().clearConfigs();
+        row.setPartitions(Math.max(row.getPartitions(), topic.partitionCount()));
+        return row.putAllConfigs(CopiedConfigs.of(topic, context).values());
     }
 
     /** Gives the topic the partitions and settings of its row. */
     private void adapt(TopicCopy copy, Report errors) {
         List<ConfigOp> changes = CopiedConfigs.changes(copy);
         if (!changes.isEmpty()) {
-            var change = new TopicAdmin.ConfigChange(
-                    TopicAdmin.Resource.TOPIC,
-                    copy.name(),
-                    changes,
-                    Optional.of(copy.topic().changedIndex()));
+            var index = Optional.of(copy.topic().changedIndex());
+            var change = new TopicAdmin.ConfigChange(TopicAdmin.Resource.TOPIC, copy.name(), changes, index);
             check(copy, admin().alterConfigs(List.of(change), false, LinkTable.TIMEOUT_MS), errors);
         }
-        if (copy.topic().partitions().size() < copy.row().getPartitions()) {
+        Predicate<TopicImage> isTooSmall =
+                topic -> topic.partitions().size() < copy.row().getPartitions();
+        if (isTooSmall.test(copy.topic())) {
             var growth = new PartitionIncrease(copy.name(), copy.row().getPartitions(), List.of());
             Report failures = new Report();
             check(copy, admin().createPartitions(List.of(growth), false, LinkTable.TIMEOUT_MS), failures);
@@ -190,8 +174,8 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             if (failures.hasErrors()
                     && context.table()
                             .latest()
-                            .topic(copy.topic().id())
-                            .filter(now -> now.partitions().size() < copy.row().getPartitions())
+                            .topic(copy.id())
+                            .filter(isTooSmall)
                             .isPresent()) {
                 errors.add(failures);
             }
@@ -205,9 +189,101 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         }
     }
 
-    CopiedConfigs configs(SourceTopic topic) {
-        return CopiedConfigs.of(
-                topic, context.image(), context.platform().metadata().configs());
+    /**
+     * Deletes copies, so that the link copies them again. Only if the source has the topics: otherwise these are the only records left.
+     *
+     * @param names of copies, or patterns for those of a rehearsal
+     */
+    void reset(List<String> names) {
+        BiPredicate<String, TopicCopy> matches = (name, copy) -> name.equals(copy.name())
+                || (copy.row().getIsRehearsal() && Wildcards.matches(List.of(name), copy.name()));
+        List<TopicCopy> copies = context.copies(link, copy -> names.stream().anyMatch(one -> matches.test(one, copy)));
+        for (String name : names) {
+            boolean isCopy = copies.stream().anyMatch(copy -> matches.test(name, copy));
+            LinkTable.check(isCopy, "Topic '" + name + "' is not a copy of link '" + link.getName() + "'.");
+        }
+        for (String name : TopicCopy.names(copies)) {
+            LinkTable.check(
+                    source.topics().containsKey(name) && SourceView.selects(link, name),
+                    "Topic '" + name
+                            + "' would not be copied again, since the source does not have it or the link no longer selects it. Promote or delete it.");
+        }
+        returnGroups(copies);
+        delete(copies.stream().map(TopicCopy::topic).toList());
+    }
+
+    /** The groups of a rehearsal go back to the source. No other group may lose offsets that the link would not bring back. */
+    private void returnGroups(List<TopicCopy> copies) {
+        GroupOwners owners = GroupOwners.read(context, link.getName());
+        boolean endsRehearsal = copies.stream().anyMatch(copy -> copy.row().getIsRehearsal());
+        // commits in a topic that has diverged, or was replaced, refer to lost records
+        Set<UUID> valid = copies.stream()
+                .filter(copy -> source.of(copy).isPresent() && copy.row().getState() != LinkedTopicRow.State.DIVERGED)
+                .map(TopicCopy::id)
+                .collect(Collectors.toSet());
+        List<OffsetPlan.Local> returned = new ArrayList<>();
+        List<String> losers = new ArrayList<>();
+        for (String group : new TreeSet<>(owners.listed().keySet())) {
+            OffsetPlan.Local here = owners.local(group);
+            owners.owner(here).ifPresent(row -> {
+                boolean isOfRehearsal = endsRehearsal && row.getReason() == MovedGroupRow.Reason.HAS_RUN_IN_REHEARSAL;
+                if (isOfRehearsal && !here.offsets().isEmpty()) {
+                    LinkTable.check(
+                            !here.hasMembers(), "Group " + group + " still runs in the rehearsal. Stop it first.");
+                    returned.add(here);
+                } else if (here.offsets().keySet().stream().anyMatch(one -> valid.contains(one.topicId()))) {
+                    losers.add(group);
+                }
+            });
+        }
+        LinkTable.check(
+                losers.isEmpty(),
+                "These groups read the copies here, and would lose their offsets: " + Sentences.list(losers)
+                        + ". Stop them, note and delete their offsets, and set these again after the reset.");
+        for (OffsetPlan.Local here : returned) {
+            var inCopies = Sets.filter(
+                    here.offsets().keySet(),
+                    one -> !TopicCopy.isPromoted(owners.topic(one).row()));
+            owners.delete(here.group(), List.copyOf(inCopies));
+            owners.store(here.group(), Optional.empty());
+        }
+    }
+
+    /** Waits until the adopted topics are compared with the source, and deletes those that it does not continue. */
+    Report discardDiverged() {
+        List<SourcePartition> open = context.poll(COMPARISON_MS, this::uncompared, List::isEmpty);
+        ClusterImage image = context.table().latest();
+        var diverged = context.copies(
+                link,
+                copy -> copy.row().getHadRecords()
+                        && !copy.isFollowing()
+                        && source.of(copy).isPresent());
+        List<TopicImage> topics = new ArrayList<>(Lists.transform(diverged, TopicCopy::topic));
+        for (String name : source.plan().skipped().keySet()) {
+            image.topic(name).filter(_ -> LinkTables.row(image, name).isEmpty()).ifPresent(topics::add);
+        }
+        delete(topics);
+        Report report = new Report().add("not-compared", open);
+        return report.change(
+                "Delete these topics, and copy them again: %s.", Lists.transform(topics, TopicImage::name));
+    }
+
+    private List<SourcePartition> uncompared() {
+        NodeReports reports = NodeReports.collect(context);
+        var adopted = context.copies(link, copy -> copy.row().getHadRecords() && copy.isFollowing());
+        return adopted.stream()
+                .flatMap(copy -> reports.uncompared(copy).stream())
+                .toList();
+    }
+
+    private void delete(List<TopicImage> topics) {
+        // a promotion in the meantime changes the index
+        var keys = topics.stream()
+                .map(one -> new TopicKey(Optional.empty(), Optional.of(one.id()), Optional.of(one.changedIndex())));
+        for (List<TopicKey> some : LinkTable.parts(keys.toList())) {
+            var deleted = admin().deleteTopics(some, false, LinkTable.TIMEOUT_MS);
+            deleted.join().outcomes().forEach(ProblemException::valueOrThrow);
+        }
     }
 
     private TopicAdmin admin() {
