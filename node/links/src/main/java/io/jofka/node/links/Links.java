@@ -2,7 +2,6 @@ package io.jofka.node.links;
 
 import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.Finding;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.TopicPartition;
@@ -126,10 +125,9 @@ public final class Links implements NodeFeature {
     }
 
     private long errors() {
-        var findings = running.values().stream().flatMap(one -> one.sync().findings().stream());
         var ofCopiers =
                 running.values().stream().mapToLong(one -> one.copier().report().getErrorsCount());
-        return ofCopiers.sum() + findings.filter(Finding::blocks).count();
+        return ofCopiers.sum() + figures().mapToLong(LinkSync.Figures::errors).sum();
     }
 
     /** The leader of a copy rejects producers anyway, but cannot tell them why. */
@@ -165,12 +163,8 @@ public final class Links implements NodeFeature {
 
     private NodeReport report() {
         NodeReport.Builder report = NodeReport.newBuilder();
-        running.forEach((name, link) -> {
-            var one = link.copier().report().toBuilder()
-                    .setIsCommitting(link.sync().isCommitting());
-            link.sync().findings().forEach(finding -> one.addFindings(NodeReports.row(finding)));
-            report.putLinks(name, one.build());
-        });
+        running.forEach((name, link) ->
+                report.putLinks(name, link.sync().addTo(link.copier().report())));
         return report.build();
     }
 

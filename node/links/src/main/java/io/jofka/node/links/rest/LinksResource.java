@@ -45,7 +45,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -103,10 +102,11 @@ public final class LinksResource {
     @Path("/{link}")
     @Consumes(MediaType.APPLICATION_JSON)
     public LinkInfo update(@PathParam("link") String link, LinkPatch patch) {
-        UnaryOperator<LinkRow.Builder> change = change(patch);
+        // an invalid body is rejected before the link is looked up
+        var _ = apply(patch, LinkRow.newBuilder());
         String details = "paused=" + patch.paused() + " topics=" + patch.topics();
         boolean retries = Boolean.FALSE.equals(patch.paused());
-        return audited("updateLink", link, details, () -> links.update(link, change, retries));
+        return audited("updateLink", link, details, () -> links.update(link, row -> apply(patch, row), retries));
     }
 
     @DELETE
@@ -213,23 +213,17 @@ public final class LinksResource {
         return value;
     }
 
-    private static UnaryOperator<LinkRow.Builder> change(LinkPatch patch) {
-        Optional<List<String>> topics = Optional.ofNullable(patch.topics()).map(LinksResource::topics);
-        Optional<List<String>> groups = Optional.ofNullable(patch.groups()).map(given -> patterns("groups", given));
-        Optional<Long> rate = Optional.ofNullable(patch.bytesPerSecond()).map(LinksResource::rate);
-        Optional<Boolean> isStandby = Optional.ofNullable(patch.purpose()).map(LinksResource::isStandby);
-        Optional<List<String>> exclude = Optional.ofNullable(patch.exclude()).map(given -> patterns("exclude", given));
-        return row -> {
-            row.setIsFinished(row.getIsFinished() && topics.isEmpty() && !Boolean.FALSE.equals(patch.paused()));
-            isStandby.ifPresent(row::setIsStandby);
-            exclude.ifPresent(given -> row.clearExclude().addAllExclude(given));
-            Optional.ofNullable(patch.paused()).ifPresent(row::setPaused);
-            Optional.ofNullable(patch.registry()).ifPresent(row::setRegistry);
-            topics.ifPresent(given -> row.clearTopics().addAllTopics(given));
-            groups.ifPresent(given -> row.clearGroups().addAllGroups(given));
-            rate.ifPresent(row::setBytesPerSecond);
-            return row;
-        };
+    private static LinkRow.Builder apply(LinkPatch patch, LinkRow.Builder row) {
+        row.setIsFinished(row.getIsFinished() && patch.topics() == null && !Boolean.FALSE.equals(patch.paused()));
+        Optional.ofNullable(patch.topics()).ifPresent(all -> row.clearTopics().addAllTopics(topics(all)));
+        Optional.ofNullable(patch.groups()).ifPresent(all -> row.clearGroups().addAllGroups(patterns("groups", all)));
+        Optional.ofNullable(patch.bytesPerSecond()).map(LinksResource::rate).ifPresent(row::setBytesPerSecond);
+        Optional.ofNullable(patch.purpose()).map(LinksResource::isStandby).ifPresent(row::setIsStandby);
+        Optional.ofNullable(patch.exclude())
+                .ifPresent(all -> row.clearExclude().addAllExclude(patterns("exclude", all)));
+        Optional.ofNullable(patch.paused()).ifPresent(row::setPaused);
+        Optional.ofNullable(patch.registry()).ifPresent(row::setRegistry);
+        return row;
     }
 
     private static List<String> topics(List<String> given) {

@@ -38,6 +38,10 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
             rows.put(key, Optional.of(row.build().toByteString()));
         }
 
+        public void putLink(LinkRow.Builder row) {
+            put(LinkRows.linkKey(row.getName()), row);
+        }
+
         public void putEmpty(String key) {
             rows.put(key, Optional.of(ByteString.EMPTY));
         }
@@ -93,7 +97,7 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
     }
 
     public void changeLink(String link, UnaryOperator<LinkRow.Builder> change) {
-        change((image, rows) -> rows.put(LinkRows.linkKey(link), change.apply(require(image, link).toBuilder())));
+        change((image, rows) -> rows.putLink(change.apply(require(image, link).toBuilder())));
     }
 
     /** Stops a copy that is following, and keeps its records. */

@@ -31,7 +31,9 @@ record BrokerComparison(Map<String, Local> here) {
     /** @param value in the unit of Kafka's name */
     record Local(String setting, String value) {}
 
-    static BrokerComparison with(Platform platform, boolean allowIfNoAcl) {
+    static BrokerComparison with(Platform platform) {
+        boolean allowIfNoAcl =
+                platform.security().control().authorizer().policy().allowIfNoAcl();
         Map<String, Local> here = new HashMap<>();
         here.put("allow.everyone.if.no.acl.found", new Local("jofka.security.allow-if-no-acl", "" + allowIfNoAcl));
         for (StartConfig one : platform.kafka().startConfigs()) {

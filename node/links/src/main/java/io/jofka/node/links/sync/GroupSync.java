@@ -65,7 +65,6 @@ record GroupSync(
         GroupOwners owners = GroupOwners.read(context, link.getName());
         Report report = new Report();
         List<String> kept = new ArrayList<>();
-
         Set<String> groups = moves
                 ? atSource.keySet()
                 : Sets.filter(Sets.union(atSource.keySet(), owners.listed().keySet()), selection(link)::test);

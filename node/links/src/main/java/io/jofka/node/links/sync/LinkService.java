@@ -39,7 +39,8 @@ public record LinkService(LinkContext context) {
         Report found = NodeReports.collect(context).of(name);
         LinkViews views = new LinkViews(context, link);
         try {
-            return views.current(SourceView.ask(context, link), found);
+            SourceView source = SourceView.ask(context, link);
+            return views.current(source, source.plan(), found);
         } catch (SourceException e) {
             if (found.errors().stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
                 found.add("copy-failed", "", "Node " + context.platform().nodeId() + ": " + e.getMessage());
@@ -91,13 +92,13 @@ public record LinkService(LinkContext context) {
         replaced.forEach(this::delete);
         context.table().change((image, rows) -> {
             requireFree(image, link.getName());
-            rows.put(LinkRows.linkKey(link.getName()), link.toBuilder());
+            rows.putLink(link.toBuilder());
         });
         report.add(syncNow(topics));
         if (discards) {
             report.add(topics.discardDiverged()).add(syncNow(topics));
         }
-        return views.current(source, report);
+        return views.current(source, source.plan(), report);
     }
 
     /** A link that adopts topics takes the place of those without copies that have its name or its topics. */
@@ -167,6 +168,8 @@ public record LinkService(LinkContext context) {
         LinkRow link = LinkTable.require(context.table().latest(), name);
         TopicSync topics = new TopicSync(context, link, SourceView.ask(context, link));
         topics.reset(names);
-        return new LinkViews(context, link).current(topics.source(), syncNow(topics));
+        Report report = syncNow(topics);
+        return new LinkViews(context, link)
+                .current(topics.source(), topics.source().plan(), report);
     }
 }

@@ -1,14 +1,18 @@
 package io.jofka.node.links.sync;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import io.jofka.api.model.Finding;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.proto.LinkReport;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
@@ -17,6 +21,7 @@ import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 
 /** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
@@ -34,6 +41,9 @@ public final class LinkSync implements AutoCloseable {
     private static final int MAX_SKIPPED = 100;
     private static final int MAX_ERROR_CHARS = 1_000;
 
+    /** How long offsets may wait for a transaction before that is an error, and after which a partition counts as idle. */
+    private static final int QUIET_ROUNDS = 6;
+
     /**
      * The result of the last round; zero on the nodes that do not work.
      *
@@ -41,8 +51,8 @@ public final class LinkSync implements AutoCloseable {
      * @param stoppedTopics also the selected topics without a copy
      * @param promotedWrites offsets that the source has got in promoted topics
      */
-    public record Figures(long lagOffsets, long lagMs, long stoppedTopics, long promotedWrites) {
-        static final Figures NONE = new Figures(0, 0, 0, 0);
+    public record Figures(long lagOffsets, long lagMs, long stoppedTopics, long promotedWrites, long errors) {
+        static final Figures NONE = new Figures(0, 0, 0, 0, 0);
     }
 
     /** The ends that the source had at a time. */
@@ -54,9 +64,9 @@ public final class LinkSync implements AutoCloseable {
     private final Map<UUID, Target> targets = new HashMap<>();
     private final Map<UUID, Long> reachedMs = new HashMap<>();
     private final SchemaSync schemas;
-    private final OffsetRounds offsets;
     private final long periodMs;
     private volatile boolean closed;
+    private volatile boolean isCommitting;
     private volatile Report found = new Report();
     private volatile Figures figures = Figures.NONE;
     private long lagOffsets;
@@ -64,13 +74,19 @@ public final class LinkSync implements AutoCloseable {
     private Set<UUID> storedIds = Set.of();
     private long storedMs;
     private long errorsStoredMs;
+    private long offsetsMs;
+    private int idleRounds;
+
+    /** Waits until the copies have reached it. */
+    private Optional<OffsetSnapshot> waiting = Optional.empty();
+
+    /** The ends, at the source, of the partitions that are behind. They have been the same for {@link #idleRounds}. */
+    private Map<SourcePartition, Long> backlog = Map.of();
 
     public LinkSync(LinkContext context, String name, long periodMs) {
         this.context = context;
         this.name = name;
-
         this.schemas = new SchemaSync(context);
-        this.offsets = new OffsetRounds(context, periodMs);
         this.periodMs = periodMs;
         this.thread = new PeriodicThread("jofka-link-sync-" + name, this::stepOrEnd);
     }
@@ -79,14 +95,11 @@ public final class LinkSync implements AutoCloseable {
         thread.start();
     }
 
-    /** Of the last round. Thread-safe. */
-    public List<Finding> findings() {
-        return found.findings();
-    }
-
-    /** Whether it is committing offsets of groups. Thread-safe. */
-    public boolean isCommitting() {
-        return offsets.isCommitting();
+    /** Adds the findings of the last round, and whether it is committing offsets of groups. Thread-safe. */
+    public LinkReport addTo(LinkReport ofCopier) {
+        var report = ofCopier.toBuilder().setIsCommitting(isCommitting);
+        found.findings().forEach(finding -> report.addFindings(NodeReports.row(finding)));
+        return report.build();
     }
 
     /** Thread-safe. */
@@ -137,14 +150,12 @@ public final class LinkSync implements AutoCloseable {
         }
         List<TopicCopy> copies = context.copies(link, TopicCopy::isFollowing);
         var local = context.offsetsOf(copies);
-        lagOffsets = copies.stream()
-                .mapToLong(copy -> source.lag(copy, local).orElse(0L))
-                .sum();
+        lagOffsets = 0;
+        copies.forEach(copy -> lagOffsets += source.lag(copy, local).orElse(0L));
         var promoted = Maps.filterValues(LinkRows.topics(context.image(), name), TopicCopy::isPromoted);
-        promotedWrites = promoted.entrySet().stream()
-                .mapToLong(
-                        row -> source.writtenSince(row.getKey(), row.getValue()).orElse(0L))
-                .sum();
+        promotedWrites = 0;
+        promoted.forEach((topic, row) ->
+                promotedWrites += source.writtenSince(topic, row).orElse(0L));
         if (link.getPaused()) {
             return report;
         }
@@ -152,7 +163,7 @@ public final class LinkSync implements AutoCloseable {
         storeSkipped(source.uncopied());
         try {
             if (!copies.isEmpty() && link.getGroupsCount() > 0) {
-                report.add(offsets.run(link, admin, source, copies));
+                report.add(copyOffsets(link, admin, source, copies));
             }
         } finally {
             storeIfDue();
@@ -165,6 +176,70 @@ public final class LinkSync implements AutoCloseable {
         }
         storeFindings(report.shortened());
         return report;
+    }
+
+    /** Commits the newest snapshot that the copies have reached. An older one is kept until they have, since they may never catch up with a new one. */
+    private Report copyOffsets(LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+        Optional<OffsetSnapshot> newer = OffsetSnapshot.take(admin, source, copies);
+        GroupSync groups = new GroupSync(context, link, admin, copies, false);
+        var local = groups.local();
+        Optional<OffsetSnapshot> older = waiting.filter(one -> one.appliesTo(copies)
+                && newer.filter(later -> one.isOutdatedBy(later, local)).isEmpty());
+        Optional<OffsetSnapshot> reached =
+                newer.filter(one -> one.isReached(local)).or(() -> older.filter(one -> one.isReached(local)));
+        waiting = reached.isEmpty() ? older.or(() -> newer) : newer.filter(one -> !one.isReached(local));
+        Report report = reached.or(() -> newer)
+                .map(one -> commit(groups, one, reached.isPresent()))
+                .orElseGet(() -> new Report().add("offsets-without-leader"));
+        // the lag already shows a copy that is behind
+        waiting.filter(one -> one.behind(local).isEmpty() && context.wallMs() - one.takenMs() > QUIET_ROUNDS * periodMs)
+                .ifPresent(one -> report.add(one.obstacles(local)));
+        return report;
+    }
+
+    /**
+     * These offsets must not overwrite the newer ones of a promotion. This node announces the commit and then looks for a promotion; a
+     * promotion announces itself and then asks the nodes. So at least one of them sees the other.
+     */
+    private Report commit(GroupSync groups, OffsetSnapshot snapshot, boolean isReached) {
+        isCommitting = true;
+        try {
+            if (LinkRows.isPromoting(context.table().latest(), name, context.wallMs())) {
+                return new Report();
+            }
+            Report report = groups.run(
+                    snapshot.offsets(), isReached ? GroupSync.ALL_SAFE : newerThanBacklog(groups, snapshot), false);
+            if (isReached) {
+                offsetsMs = snapshot.takenMs();
+            }
+            return report;
+        } finally {
+            isCommitting = false;
+        }
+    }
+
+    /** Partitions that are behind but idle, as after a bulk load, cannot hold the results of records that are newer than all of theirs. */
+    private BiPredicate<SourcePartition, Long> newerThanBacklog(GroupSync groups, OffsetSnapshot snapshot) {
+        Map<SourcePartition, Long> behind = Maps.toMap(
+                snapshot.behind(groups.local()), one -> snapshot.ends().getOrDefault(one, 0L));
+        idleRounds = backlog.entrySet().containsAll(behind.entrySet()) ? idleRounds + 1 : 0;
+        backlog = behind;
+        if (idleRounds < QUIET_ROUNDS
+                || !snapshot.heldByTransactions(groups.local()).isEmpty()) {
+            return (_, _) -> false;
+        }
+        var newest = groups.source().list(behind.keySet(), OffsetSpec.maxTimestamp(), false);
+        var times = newest.values().stream().mapToLong(one -> one.timestamp()).summaryStatistics();
+        if (times.getCount() < Math.max(1, behind.size()) || times.getMin() < 0) {
+            return (_, _) -> false;
+        }
+        var later = new OffsetService.Query.AtTime(times.getMax() + 1);
+        OffsetService service = context.platform().partitions().offsets();
+        return (partition, from) ->
+                service.find(groups.id(partition), later, FetchService.Isolation.READ_UNCOMMITTED, -1)
+                                instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset first)
+                        && first.offset() >= 0
+                        && first.offset() <= from;
     }
 
     private Report copySchemas(LinkRow link, SourceAdmin admin) {
@@ -190,19 +265,19 @@ public final class LinkSync implements AutoCloseable {
     private Figures measure(LinkRow link) {
         ClusterImage image = context.image();
         ProgressRow stored = LinkRows.progress(image, name);
-
-        long offsetsMs = link.getGroupsCount() > 0 ? offsets.copiedMs(stored) : Long.MAX_VALUE;
+        long copiedMs = link.getGroupsCount() > 0 ? Math.max(offsetsMs, stored.getOffsetsMs()) : Long.MAX_VALUE;
         long lagMs = 0;
         long stopped = stored.getSkippedCount();
         for (TopicCopy copy : LinkRows.copies(image, name)) {
             if (copy.isFollowing()) {
-                long completeMs = Math.min(offsetsMs, completeUntilMs(copy, stored));
+                long completeMs = Math.min(copiedMs, completeUntilMs(copy, stored));
                 lagMs = Math.max(lagMs, context.wallMs() - Math.max(copy.row().getSinceMs(), completeMs));
             } else {
                 stopped++;
             }
         }
-        return new Figures(lagOffsets, lagMs, stopped, promotedWrites);
+        return new Figures(
+                lagOffsets, lagMs, stopped, promotedWrites, found.errors().size());
     }
 
     /** Finds out until when each of the following copies has all that its source had. */
@@ -267,9 +342,7 @@ public final class LinkSync implements AutoCloseable {
     }
 
     private static List<String> cut(List<String> texts) {
-        return texts.stream()
-                .map(text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."))
-                .toList();
+        return Lists.transform(texts, text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."));
     }
 
     private void update(BiFunction<ClusterImage, ProgressRow.Builder, ProgressRow.Builder> change) {
@@ -295,7 +368,7 @@ public final class LinkSync implements AutoCloseable {
                     .filter(ms -> newest - ms < STORE_PERIOD_MS / 2)
                     .reduce(newest, Math::min);
             times.values().removeIf(ms -> ms >= shared);
-            row.setCompleteUntilMs(shared).setOffsetsMs(offsets.copiedMs(stored));
+            row.setCompleteUntilMs(shared).setOffsetsMs(Math.max(offsetsMs, stored.getOffsetsMs()));
             return row.clearBehind().putAllBehind(times);
         });
         storedIds = Set.copyOf(reachedMs.keySet());

@@ -22,7 +22,6 @@ import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.security.AccessPolicy;
-import io.jofka.node.security.Authorizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,10 +63,6 @@ record LinkViews(LinkContext context, LinkRow link) {
     }
 
     /** With the lag, and the topics that it does not copy yet. */
-    LinkInfo current(SourceView source, Report report) {
-        return current(source, source.plan(), report);
-    }
-
     LinkInfo current(SourceView source, SourceView.Plan plan, Report found) {
         ClusterImage image = context.image();
         List<TopicCopy> copies = context.copies(
@@ -196,11 +191,12 @@ record LinkViews(LinkContext context, LinkRow link) {
         Report notes = new Report();
         notes.add(link.getRegistry() ? "registry-settings-not-copied" : "schemas-not-copied");
         notes.add("state-not-copied");
-        boolean enforces = authorizer().enforcement() == AccessPolicy.Enforcement.ENFORCE;
+        var authorizer = context.platform().security().control().authorizer();
+        boolean enforces = authorizer.enforcement() == AccessPolicy.Enforcement.ENFORCE;
         if (!link.getAcls() || !enforces) {
             notes.add(link.getAcls() ? "acls-not-enforced" : "acls-not-copied");
         }
-        if (enforces || authorizer().policy().loginRequired()) {
+        if (enforces || authorizer.policy().loginRequired()) {
             notes.add("login-required");
         }
         return notes;
@@ -226,10 +222,6 @@ record LinkViews(LinkContext context, LinkRow link) {
         return notes;
     }
 
-    private Authorizer authorizer() {
-        return context.platform().security().control().authorizer();
-    }
-
     private void passwords(List<String> users, Report notes) {
         Set<String> here = context.image().users().names();
         List<String> missing =
@@ -238,8 +230,7 @@ record LinkViews(LinkContext context, LinkRow link) {
     }
 
     private void brokers(List<List<SourceAdmin.BrokerSetting>> brokers, Report notes) {
-        var comparison =
-                BrokerComparison.with(context.platform(), authorizer().policy().allowIfNoAcl());
+        var comparison = BrokerComparison.with(context.platform());
         var found = brokers.stream().flatMap(broker -> comparison.of(broker).stream());
         found.distinct().forEach(notes.findings()::add);
     }

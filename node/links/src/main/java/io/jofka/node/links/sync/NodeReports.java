@@ -63,7 +63,7 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
         return all;
     }
 
-    public static FindingRow row(Finding finding) {
+    static FindingRow row(Finding finding) {
         return FindingRow.newBuilder()
                 .setSeverity(finding.severity())
                 .setCode(finding.code())

@@ -5,7 +5,6 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
-import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import java.util.Comparator;
@@ -32,11 +31,11 @@ record OffsetSnapshot(
         Set<SourcePartition> unrelated) {
 
     /** Empty if a partition of the source does not answer. */
-    static Optional<OffsetSnapshot> take(
-            LinkContext context, LinkRow link, SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+    static Optional<OffsetSnapshot> take(SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+        LinkContext context = source.context();
         long takenMs = context.wallMs();
         var open = Maps.filterValues(context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark());
-        var offsets = admin.offsets(admin.groups(GroupSync.selection(link)), false);
+        var offsets = admin.offsets(admin.groups(GroupSync.selection(source.link())), false);
         // between the two, so that the ends include the markers of all transactions that have committed the offsets
         Set<SourcePartition> unrelated = admin.withoutPendingCommit(open.keySet());
         List<SourceTopic> topics = source.of(copies);

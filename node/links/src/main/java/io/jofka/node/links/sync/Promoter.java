@@ -34,8 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -59,7 +59,7 @@ public final class Promoter {
     private final boolean dryRun;
     private final LinkViews views;
     private long deadlineMs;
-    private long announcedUntilMs;
+    private long expiryMs;
 
     Promoter(LinkContext context, LinkRow link, List<String> patterns, boolean dryRun) {
         this.context = context;
@@ -123,37 +123,31 @@ public final class Promoter {
         deadlineMs = context.wallMs() + waitMs;
         try {
             announce();
-            Promotion result = context.sources()
-                    .ask(
-                            link,
-                            source -> context.poll(
-                                    deadlineMs - context.wallMs(),
-                                    () -> attempt.apply(source),
-                                    one -> one.obstacles().isEmpty()));
-            LinkTable.check(
-                    result.obstacles().isEmpty(), "Nothing was promoted. " + String.join(" ", result.obstacles()));
-            return result;
+            Predicate<Promotion> isDone = result -> result.obstacles().isEmpty();
+            Function<SourceAdmin, Promotion> attempts =
+                    source -> context.poll(deadlineMs - context.wallMs(), () -> attempt.apply(source), isDone);
+            Promotion last = context.sources().ask(link, attempts);
+            LinkTable.check(isDone.test(last), "Nothing was promoted. " + String.join(" ", last.obstacles()));
+            return last;
         } finally {
             context.table().change((image, rows) -> {
-                var own = LinkRows.link(image, link.getName())
-                        .filter(row -> row.getPromotingUntilMs() == announcedUntilMs);
-                own.ifPresent(row -> rows.put(
-                        LinkRows.linkKey(link.getName()), row.toBuilder().clearPromotingUntilMs()));
+                var own = LinkRows.link(image, link.getName()).filter(row -> row.getPromotingUntilMs() == expiryMs);
+                own.ifPresent(row -> rows.putLink(row.toBuilder().clearPromotingUntilMs()));
             });
         }
     }
 
     /** Tells all nodes that a planned promotion is in progress. That expires by itself, in case this node fails. */
     private void announce() {
-        announcedUntilMs = Math.max(deadlineMs, context.wallMs()) + GRACE_MS;
-        context.table().changeLink(link.getName(), row -> row.setPromotingUntilMs(announcedUntilMs));
+        expiryMs = Math.max(deadlineMs, context.wallMs()) + GRACE_MS;
+        context.table().changeLink(link.getName(), row -> row.setPromotingUntilMs(expiryMs));
     }
 
-    /** Throws unless the last announcement has been in force all the time. */
+    /** Throws unless the last announcement, if it has made one, has been in force all the time. */
     private void requireAnnounced(ClusterImage image) {
         long untilMs = LinkTable.require(image, link.getName()).getPromotingUntilMs();
         LinkTable.check(
-                untilMs == announcedUntilMs && untilMs > context.wallMs(),
+                expiryMs == 0 || (untilMs == expiryMs && untilMs > context.wallMs()),
                 "Nothing was promoted. Another promotion of the link has begun, or the source took too long to answer.");
     }
 
@@ -229,7 +223,7 @@ public final class Promoter {
         }
         addChange(check.copies(), false, report);
         if (!dryRun && !report.hasErrors()) {
-            promote(check.copies(), check.local(), false, this::requireAnnounced, report);
+            promote(check.copies(), check.local(), false, report);
         }
         return result(TopicCopy.names(check.copies()), report);
     }
@@ -248,13 +242,10 @@ public final class Promoter {
         if (copies.isEmpty() || link.getGroupsCount() == 0) {
             return new Report();
         }
-        OffsetSnapshot snapshot = OffsetSnapshot.take(context, link, source, check.source(), copies)
-                .orElse(null);
-        if (snapshot == null) {
-            return new Report().add("offsets-without-leader");
-        } else if (PromotionCheck.within(Set.copyOf(TopicCopy.names(copies)), snapshot.offsets())
-                .isEmpty()) {
-            return new Report();
+        var snapshot = OffsetSnapshot.take(source, check.source(), copies).orElse(null);
+        Set<String> names = Set.copyOf(TopicCopy.names(copies));
+        if (snapshot == null || PromotionCheck.within(names, snapshot.offsets()).isEmpty()) {
+            return new Report().addIf(snapshot == null, "offsets-without-leader");
         }
         Supplier<GroupSync> read = () -> new GroupSync(context, link, source, copies, false);
         GroupSync groups = context.poll(CATCH_UP_MS, read, one -> snapshot.isReached(one.local()));
@@ -263,8 +254,7 @@ public final class Promoter {
     }
 
     private PromotionCheck check(SourceAdmin source) {
-        return PromotionCheck.run(
-                context, LinkTable.require(context.table().latest(), link.getName()), patterns, source);
+        return PromotionCheck.run(context, link.getName(), this::selects, source);
     }
 
     /** Promotes what is here, without asking the source. */
@@ -273,7 +263,7 @@ public final class Promoter {
         Report report = losses(copies, local).add(views.notes());
         addChange(copies, isRehearsal, report);
         if (!dryRun) {
-            promote(copies, local, isRehearsal, _ -> {}, report);
+            promote(copies, local, isRehearsal, report);
         }
         return result(TopicCopy.names(copies), report);
     }
@@ -312,20 +302,14 @@ public final class Promoter {
     }
 
     private void promote(
-            List<TopicCopy> copies,
-            Map<SourcePartition, PartitionOffsets> local,
-            boolean isRehearsal,
-            Consumer<ClusterImage> precondition,
-            Report report) {
+            List<TopicCopy> copies, Map<SourcePartition, PartitionOffsets> local, boolean isRehearsal, Report report) {
         context.table().change((image, rows) -> {
-            precondition.accept(image);
+            requireAnnounced(image);
             for (TopicCopy copy : copies) {
-                var now = LinkTables.row(image, copy.name())
-                        .filter(one ->
-                                one.getTopicId().equals(copy.row().getTopicId()) && SourceView.isSettled(one, image));
-                LinkTable.check(
-                        now.isPresent(), "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile.");
-                LinkedTopicRow row = now.orElseThrow();
+                var now = LinkTables.row(image, copy.name()).filter(one -> SourceView.isSettled(one, image));
+                LinkedTopicRow row = now.orElse(LinkedTopicRow.getDefaultInstance());
+                boolean isSame = row.getTopicId().equals(copy.row().getTopicId());
+                LinkTable.check(isSame, "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile.");
                 LinkedTopicRow.Builder promoted = row.toBuilder().setIsRehearsal(isRehearsal);
                 if (row.getState() != LinkedTopicRow.State.PROMOTED) {
                     promoted.setState(LinkedTopicRow.State.PROMOTED).clearConfigs();
@@ -337,8 +321,8 @@ public final class Promoter {
                 rows.put(LinkRows.topicKey(copy.name()), promoted.setDetail(isRehearsal ? REHEARSAL : detail));
             }
             if (!isRehearsal && LinkRows.copies(image, link.getName()).size() == copies.size()) {
-                LinkRow now = LinkTable.require(image, link.getName());
-                rows.put(LinkRows.linkKey(link.getName()), now.toBuilder().setIsFinished(true));
+                rows.putLink(
+                        LinkTable.require(image, link.getName()).toBuilder().setIsFinished(true));
             }
         });
         List<TopicImage> waiting = new ArrayList<>(Lists.transform(copies, TopicCopy::topic));

@@ -3,11 +3,11 @@ package io.jofka.node.links.sync;
 import com.google.common.collect.Collections2;
 import io.jofka.api.model.Finding;
 import io.jofka.node.broker.PartitionOffsets;
-import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * One comparison of copies with their source, before a planned promotion.
@@ -29,10 +30,11 @@ record PromotionCheck(
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Report report) {
 
-    static PromotionCheck run(LinkContext context, LinkRow link, List<String> patterns, SourceAdmin admin) {
+    static PromotionCheck run(LinkContext context, String name, Predicate<String> selects, SourceAdmin admin) {
+        LinkRow link = LinkTable.require(context.table().latest(), name);
         NodeReports reports = NodeReports.collect(context);
         SourceView source = SourceView.read(context, link, admin);
-        List<TopicCopy> copies = context.copies(link, copy -> Wildcards.matches(patterns, copy.name()));
+        List<TopicCopy> copies = context.copies(link, copy -> selects.test(copy.name()));
         Set<String> names = Set.copyOf(TopicCopy.names(copies));
         List<SourceAdmin.Group> groups =
                 link.getGroupsCount() == 0 ? List.of() : admin.groups(GroupSync.selection(link));
@@ -41,16 +43,16 @@ record PromotionCheck(
         check.report.addIf(link.getPaused(), "link-paused");
         SourceView.Plan plan = source.plan();
         plan.skipped().entrySet().stream()
-                .filter(topic -> Wildcards.matches(patterns, topic.getKey()))
+                .filter(topic -> selects.test(topic.getKey()))
                 .limit(Sentences.MAX_ITEMS)
                 .forEach(topic -> check.report.add("topic-skipped", topic.getKey(), topic.getValue()));
         var planned = plan.planned().stream().map(SourceTopic::name);
-        check.report.add("topics-not-copied", planned.filter(name -> Wildcards.matches(patterns, name)));
+        check.report.add("topics-not-copied", planned.filter(selects));
         check.topics(new TopicSync(context, link, source));
-        check.partitions(admin.ends(check.sourceTopics(), true), reports);
+        check.partitions(admin.ends(source.of(copies), true), reports);
         requireStopped(admin, groups, names, check.offsets, check.report);
         if (check.report.hasErrors()) {
-            check.report.addAll(Collections2.filter(reports.of(link.getName()).findings(), Finding::blocks));
+            check.report.addAll(Collections2.filter(reports.of(name).findings(), Finding::blocks));
         }
         return check;
     }
@@ -122,7 +124,6 @@ record PromotionCheck(
         return !later.report.hasErrors()
                 && offsets.equals(later.offsets)
                 && sourceTopics().equals(later.sourceTopics())
-                && sourceTopics().stream()
-                        .allMatch(topic -> source.endsOf(topic).equals(later.source.endsOf(topic)));
+                && sourceTopics().stream().allMatch(one -> source.endsOf(one).equals(later.source.endsOf(one)));
     }
 }

@@ -171,13 +171,8 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             Report failures = new Report();
             check(copy, admin().createPartitions(List.of(growth), false, LinkTable.TIMEOUT_MS), failures);
             // another node may have added them
-            if (failures.hasErrors()
-                    && context.table()
-                            .latest()
-                            .topic(copy.id())
-                            .filter(isTooSmall)
-                            .isPresent()) {
-                errors.add(failures);
+            if (failures.hasErrors()) {
+                context.table().latest().topic(copy.id()).filter(isTooSmall).ifPresent(_ -> errors.add(failures));
             }
         }
     }
@@ -253,12 +248,10 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     Report discardDiverged() {
         List<SourcePartition> open = context.poll(COMPARISON_MS, this::uncompared, List::isEmpty);
         ClusterImage image = context.table().latest();
-        var diverged = context.copies(
-                link,
-                copy -> copy.row().getHadRecords()
-                        && !copy.isFollowing()
-                        && source.of(copy).isPresent());
-        List<TopicImage> topics = new ArrayList<>(Lists.transform(diverged, TopicCopy::topic));
+        List<TopicImage> topics = new ArrayList<>();
+        for (TopicCopy copy : context.copies(link, one -> one.row().getHadRecords() && !one.isFollowing())) {
+            source.of(copy).ifPresent(_ -> topics.add(copy.topic()));
+        }
         for (String name : source.plan().skipped().keySet()) {
             image.topic(name).filter(_ -> LinkTables.row(image, name).isEmpty()).ifPresent(topics::add);
         }
