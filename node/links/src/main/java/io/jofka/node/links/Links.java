@@ -171,8 +171,8 @@ public final class Links implements NodeFeature {
     @Override
     public void start() {
         platform.images().onChange((before, after) -> {
-            if (before.table(LinkTables.STATE).revision()
-                    != after.table(LinkTables.STATE).revision()) {
+            long revision = before.table(LinkTables.STATE).revision();
+            if (revision != after.table(LinkTables.STATE).revision()) {
                 run(LinkRows.links(after).stream().map(LinkRow::getName).collect(Collectors.toSet()));
             }
         });

@@ -29,9 +29,7 @@ public record LinkService(LinkContext context) {
             return List.of();
         }
         NodeReports nodes = NodeReports.collect(context);
-        return links.stream()
-                .map(link -> new LinkViews(context, link).stored(nodes.of(link.getName())))
-                .toList();
+        return List.copyOf(Lists.transform(links, row -> new LinkViews(context, row).stored(nodes.of(row.getName()))));
     }
 
     public LinkInfo get(String name) {

@@ -88,7 +88,7 @@ public final class LinkSync implements AutoCloseable {
         this.name = name;
         this.schemas = new SchemaSync(context);
         this.periodMs = periodMs;
-        this.thread = new PeriodicThread("jofka-link-sync-" + name, this::stepOrEnd);
+        this.thread = new PeriodicThread("jofka-link-sync-" + name, this::step);
     }
 
     public void start() {
@@ -107,17 +107,12 @@ public final class LinkSync implements AutoCloseable {
         return figures;
     }
 
-    private long stepOrEnd() {
+    private long step() {
         if (closed) {
             thread.close();
             context.sources().disconnect(name);
-        } else {
-            step();
+            return periodMs;
         }
-        return periodMs;
-    }
-
-    private void step() {
         Optional<LinkRow> link = LinkRows.link(context.image(), name).filter(_ -> isResponsible());
         Report report;
         try {
@@ -132,6 +127,7 @@ public final class LinkSync implements AutoCloseable {
         }
         found = report.shortened();
         figures = link.map(this::measure).orElse(Figures.NONE);
+        return periodMs;
     }
 
     private boolean isResponsible() {

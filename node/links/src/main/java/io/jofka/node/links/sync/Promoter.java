@@ -59,7 +59,7 @@ public final class Promoter {
     private final boolean dryRun;
     private final LinkViews views;
     private long deadlineMs;
-    private long expiryMs;
+    private long expiryMs; // of its last announcement; 0 if it has made none
 
     Promoter(LinkContext context, LinkRow link, List<String> patterns, boolean dryRun) {
         this.context = context;
@@ -205,7 +205,8 @@ public final class Promoter {
      * step with an error ends it, while a dry run plans all of them.
      */
     private Promotion attempt(SourceAdmin source) {
-        PromotionCheck check = check(source);
+        Supplier<PromotionCheck> compare = () -> PromotionCheck.run(context, link.getName(), this::selects, source);
+        PromotionCheck check = compare.get();
         Report report = check.report();
         List<Supplier<Report>> steps = List.of(
                 () -> views.notes(source, check.sourceTopics()),
@@ -215,7 +216,7 @@ public final class Promoter {
                 () -> new GroupSync(context, link, source, check.copies(), false)
                         .run(check.offsets(), GroupSync.ALL_SAFE, dryRun),
                 () -> copyRemainingOffsets(source, check),
-                () -> new Report().addIf(!dryRun && !check.isConfirmedBy(check(source)), "source-in-use"));
+                () -> new Report().addIf(!dryRun && !check.isConfirmedBy(compare.get()), "source-in-use"));
         for (Supplier<Report> step : steps) {
             if (dryRun || !report.hasErrors()) {
                 report.add(step.get());
@@ -251,10 +252,6 @@ public final class Promoter {
         GroupSync groups = context.poll(CATCH_UP_MS, read, one -> snapshot.isReached(one.local()));
         Report obstacles = snapshot.obstacles(groups.local());
         return obstacles.hasErrors() ? obstacles : groups.run(snapshot.offsets(), GroupSync.ALL_SAFE, dryRun);
-    }
-
-    private PromotionCheck check(SourceAdmin source) {
-        return PromotionCheck.run(context, link.getName(), this::selects, source);
     }
 
     /** Promotes what is here, without asking the source. */

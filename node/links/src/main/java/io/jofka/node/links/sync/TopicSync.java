@@ -91,8 +91,8 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
 
     private boolean mayHaveRecords(TopicImage topic) {
         var offsets = context.offsets(List.of(topic)).values();
-        return offsets.stream().filter(one -> one.logEndOffset() == 0).count()
-                < topic.partitions().size();
+        long empty = offsets.stream().filter(one -> one.logEndOffset() == 0).count();
+        return empty < topic.partitions().size();
     }
 
     /** Turns the topics into copies, unless another node has done so. */
@@ -256,9 +256,8 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             image.topic(name).filter(_ -> LinkTables.row(image, name).isEmpty()).ifPresent(topics::add);
         }
         delete(topics);
-        Report report = new Report().add("not-compared", open);
-        return report.change(
-                "Delete these topics, and copy them again: %s.", Lists.transform(topics, TopicImage::name));
+        List<String> names = Lists.transform(topics, TopicImage::name);
+        return new Report().add("not-compared", open).change("Delete these topics, and copy them again: %s.", names);
     }
 
     private List<SourcePartition> uncompared() {
