@@ -40,10 +40,12 @@ public record RegistryReader(Function<String, Optional<Object>> get, Set<String>
 
     /** Whether each version is soft-deleted, by number. In this order, a new version is not taken for a deleted one. */
     public NavigableMap<Integer, Boolean> versions(String subject) {
-        List<String> all = names(path("/subjects", subject) + "/versions?deleted=true");
-        Set<String> live = Set.copyOf(names(path("/subjects", subject) + "/versions"));
         NavigableMap<Integer, Boolean> versions = new TreeMap<>();
-        all.forEach(number -> versions.put(Integer.valueOf(number), !live.contains(number)));
+        if (!subject.isEmpty()) {
+            List<String> all = names(path("/subjects", subject) + "/versions?deleted=true");
+            Set<String> live = Set.copyOf(names(path("/subjects", subject) + "/versions"));
+            all.forEach(number -> versions.put(Integer.valueOf(number), !live.contains(number)));
+        }
         return versions;
     }
 
@@ -69,17 +71,14 @@ public record RegistryReader(Function<String, Optional<Object>> get, Set<String>
     /** The highest id that it has issued, as far as it tells. Other registries tell it only together with a schema. */
     public int maxId(int knownId) {
         Object own = members("/schemas/max-id").get("maxId");
-        Object told = own != null
-                ? own
-                : members("/schemas/ids/" + Math.max(1, knownId) + "?fetchMaxId=true")
-                        .get("maxId");
+        String withSchema = "/schemas/ids/" + Math.max(1, knownId) + "?fetchMaxId=true";
+        Object told = own != null ? own : members(withSchema).get("maxId");
         return told instanceof Number id ? id.intValue() : 0;
     }
 
     public List<String> names(String path) {
-        return items(get.apply(path).orElse(List.of())).stream()
-                .map(String::valueOf)
-                .toList();
+        List<Object> items = items(get.apply(path).orElse(List.of()));
+        return items.stream().map(String::valueOf).toList();
     }
 
     public Map<String, Object> members(String path) {
@@ -99,9 +98,7 @@ public record RegistryReader(Function<String, Optional<Object>> get, Set<String>
     }
 
     public static String path(String root, String subject) {
-        return subject.isEmpty()
-                ? root
-                : root + "/"
-                        + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+        String encoded = URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+        return subject.isEmpty() ? root : root + "/" + encoded;
     }
 }

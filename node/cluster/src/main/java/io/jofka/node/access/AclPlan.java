@@ -39,12 +39,11 @@ public record AclPlan(Map<Step, List<AclRule>> steps, List<Finding> findings) {
         public static final Policy ONLY_ADD = new Policy(_ -> false, List.of(), true);
 
         private boolean permits(Step step, AclRule acl) {
-            return promoted.isEmpty()
-                    || ((step == Step.ADD_DENIES || step == Step.REMOVE_ALLOWS)
-                            && acl.resource().type() == ResourceType.TOPIC
-                            && promoted.stream()
-                                    .noneMatch(topic -> AclFilter.matchesResource(
-                                            acl.pattern(), acl.resource().name(), topic)));
+            Predicate<String> covers = topic ->
+                    AclFilter.matchesResource(acl.pattern(), acl.resource().name(), topic);
+            boolean restrictsTopics = (step == Step.ADD_DENIES || step == Step.REMOVE_ALLOWS)
+                    && acl.resource().type() == ResourceType.TOPIC;
+            return promoted.isEmpty() || (restrictsTopics && promoted.stream().noneMatch(covers));
         }
     }
 
@@ -78,27 +77,17 @@ public record AclPlan(Map<Step, List<AclRule>> steps, List<Finding> findings) {
             }
         }
         String delete = "Delete them here if they should not apply.";
-        plan.note(
-                "acl-unsupported",
-                "This cluster cannot have these ACLs",
-                "Replace them if clients need them.",
-                source.unsupported());
-        plan.note(
-                "acl-deleted",
-                "The source does not have these ACLs, which are deleted here",
-                "Create them at the source if clients need them.",
-                plan.acls(Step.REMOVE_ALLOWS, Step.REMOVE_DENIES));
-        plan.note("acl-only-here", "The source does not have these ACLs, which stay here", delete, own);
-        plan.note(
-                "acl-not-added",
-                "Only the source has these ACLs, which are not copied after the first promotion",
-                "Create them here if they should apply.",
-                notAdded);
-        plan.note(
-                "acl-not-removed",
-                "The source has removed these ACLs, which stay here after the first promotion",
-                delete,
-                notRemoved);
+        String replace = "Replace them if clients need them.";
+        plan.note("acl-unsupported", "This cluster cannot have these ACLs", replace, source.unsupported());
+        String lacking = "The source does not have these ACLs, which ";
+        String createThere = "Create them at the source if clients need them.";
+        List<AclRule> deleted = plan.acls(Step.REMOVE_ALLOWS, Step.REMOVE_DENIES);
+        plan.note("acl-deleted", lacking + "are deleted here", createThere, deleted);
+        plan.note("acl-only-here", lacking + "stay here", delete, own);
+        String added = "Only the source has these ACLs, which are not copied after the first promotion";
+        plan.note("acl-not-added", added, "Create them here if they should apply.", notAdded);
+        String removed = "The source has removed these ACLs, which stay here after the first promotion";
+        plan.note("acl-not-removed", removed, delete, notRemoved);
         return plan;
     }
 
@@ -122,9 +111,8 @@ public record AclPlan(Map<Step, List<AclRule>> steps, List<Finding> findings) {
     }
 
     private static String list(List<?> acls) {
-        List<String> first =
-                acls.stream().map(String::valueOf).sorted().limit(MAX_NAMED).toList();
-        return String.join(", ", first)
-                + (acls.size() > MAX_NAMED ? " and " + (acls.size() - MAX_NAMED) + " more." : ".");
+        var first = acls.stream().map(String::valueOf).sorted().limit(MAX_NAMED);
+        String end = acls.size() > MAX_NAMED ? " and " + (acls.size() - MAX_NAMED) + " more." : ".";
+        return String.join(", ", first.toList()) + end;
     }
 }

@@ -1,39 +1,56 @@
 package io.jofka.node.kafka.migration;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
+import io.jofka.node.access.AclPlan;
+import io.jofka.node.access.AclPlan.Step;
 import io.jofka.node.kafka.KafkaAcls;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** {@code jofka import kafka}. Exit codes: 0, 1 if it failed, 2 for its usage. */
+/** {@code jofka import kafka} adds the ACLs and quotas that the target lacks: all or none. Exit codes: 0, 1 if it failed, 2 for its usage. */
 public final class ImportCommand {
     private static final Pattern ADDRESSES =
             Pattern.compile("((\\w+)://)?[^,\\s/]+:\\d+(, ?(\\w+://)?[^,\\s/]+:\\d+)*");
@@ -57,30 +74,28 @@ public final class ImportCommand {
             """;
 
     private final Map<String, String> options = new HashMap<>();
-    private final PrintStream out;
-    private final PrintStream err;
+    private final Map<ClientQuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
+    private final PrintStream out = System.out;
+    private final PrintStream err = System.err;
+    private AclPlan plan = new AclPlan(Map.of(), List.of());
     /** The cluster that is being asked, for messages. */
     private String asked = "";
 
-    private ImportCommand(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
-    }
+    private ImportCommand() {}
 
     public static void main(String[] args) {
         Logger.getLogger("").setLevel(Level.OFF);
-        System.exit(run(List.of(args), System.out, System.err));
+        System.exit(new ImportCommand().run(List.of(args)));
     }
 
-    static int run(List<String> arguments, PrintStream out, PrintStream err) {
+    private int run(List<String> arguments) {
         if (arguments.contains("--help") || arguments.contains("-h")) {
             out.print(USAGE);
             return 0;
         }
-        ImportCommand command = new ImportCommand(out, err);
         try {
-            command.read(new ArrayDeque<>(arguments));
-            return command.copy();
+            read(new ArrayDeque<>(arguments));
+            return importAll();
         } catch (IllegalArgumentException e) {
             err.println("jofka: " + e.getMessage());
             err.print(USAGE);
@@ -88,7 +103,7 @@ public final class ImportCommand {
         } catch (IOException e) {
             err.println("jofka: " + e.getMessage());
         } catch (ExecutionException | KafkaException e) {
-            err.println("jofka: the import failed at " + command.asked + ": " + reason(e));
+            err.println("jofka: the import failed at " + asked + ": " + reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -105,69 +120,144 @@ public final class ImportCommand {
     }
 
     private void read(Deque<String> left) {
-        if (!"kafka".equals(left.poll())) {
-            throw new IllegalArgumentException("only 'import kafka' is known");
-        }
+        checkArgument("kafka".equals(left.poll()), "only 'import kafka' is known");
         while (!left.isEmpty()) {
-            String[] option = left.removeFirst().split("=", 2);
-            boolean isFlag = option.length == 1
-                    && List.of("--dry-run", "--skip-unsupported").contains(option[0]);
-            if (!isFlag && !WITH_VALUE.contains(option[0])) {
-                throw new IllegalArgumentException("unknown option " + String.join("=", option));
-            }
-            String value = isFlag ? "" : option.length == 2 ? option[1] : left.poll();
-            if (value == null) {
-                throw new IllegalArgumentException(option[0] + " needs a value");
-            }
-            if (options.put(option[0], value) != null) {
-                throw new IllegalArgumentException(option[0] + " is given twice");
-            }
+            String given = left.removeFirst();
+            String[] option = given.split("=", 2);
+            boolean isFlag = given.equals("--dry-run") || given.equals("--skip-unsupported");
+            checkArgument(isFlag || WITH_VALUE.contains(option[0]), "unknown option %s", given);
+            checkArgument(isFlag || option.length == 2 || !left.isEmpty(), "%s needs a value", option[0]);
+            String value = isFlag ? "" : option.length == 2 ? option[1] : left.removeFirst();
+            checkArgument(options.put(option[0], value) == null, "%s is given twice", option[0]);
         }
-        if (options.containsKey("--from-list")
-                == (options.containsKey("--from") || options.containsKey("--from-config"))) {
-            throw new IllegalArgumentException(
-                    options.containsKey("--from-list")
-                            ? "--from-list excludes --from and --from-config"
-                            : "--from is required");
-        }
+        boolean hasList = options.containsKey("--from-list");
+        boolean hasCluster = options.containsKey("--from") || options.containsKey("--from-config");
+        checkArgument(hasList || hasCluster, "--from is required");
+        checkArgument(!hasList || !hasCluster, "--from-list excludes --from and --from-config");
     }
 
-    private int copy() throws IOException, ExecutionException, InterruptedException {
+    private int importAll() throws IOException, ExecutionException, InterruptedException {
         String list = options.get("--from-list");
         Properties to = settings("--to", "localhost:9092");
-        if (list != null) {
-            return copy(to, KafkaAcls.read(Path.of(list)), Map.of(), new TreeSet<>());
+        List<AclBinding> acls = new ArrayList<>(list == null ? List.of() : KafkaAcls.read(Path.of(list)));
+        Set<String> users = new TreeSet<>();
+        if (list == null) {
+            try (Admin source = connect(settings("--from", ""))) {
+                acls.addAll(acls(source));
+                var all = source.describeClientQuotas(ClientQuotaFilter.all()).entities();
+                all.get().forEach((entity, rates) -> quotas.put(entity, new TreeMap<>(rates)));
+                users.addAll(source.describeUserScramCredentials().users().get());
+            }
         }
-        try (Admin source = connect(settings("--from", ""))) {
-            return copy(to, AccessCopy.acls(source), AccessCopy.quotas(source), AccessCopy.users(source));
-        }
-    }
-
-    private int copy(
-            Properties to,
-            Collection<AclBinding> acls,
-            Map<ClientQuotaEntity, Map<String, Double>> quotas,
-            Set<String> users)
-            throws ExecutionException, InterruptedException {
         try (Admin target = connect(to)) {
-            AccessCopy copy = new AccessCopy(target, out);
-            List<String> unsupported = copy.plan(acls, quotas);
-            users.removeAll(AccessCopy.users(target));
+            List<String> unsupported = plan(target, KafkaAcls.source(acls));
+            target.describeUserScramCredentials().users().get().forEach(users::remove);
             unsupported.forEach(entry -> err.println("cannot be copied: " + entry));
             if (!unsupported.isEmpty() && !options.containsKey("--skip-unsupported")) {
                 err.println("jofka: nothing was copied. Correct these entries, or add --skip-unsupported.");
                 return 1;
             }
             if (!options.containsKey("--dry-run")) {
-                copy.copy();
+                copy(target);
             }
-            copy.print(options.containsKey("--dry-run") ? "Would copy" : "Copied");
+            List<AclBinding> added = bindings(Step.values());
+            added.forEach(acl -> out.println(KafkaAcls.text(acl)));
+            quotas.forEach((entity, rates) -> out.println(text(entity, rates)));
+            int count = quotas.values().stream().mapToInt(Map::size).sum();
+            String verb = options.containsKey("--dry-run") ? "Would copy" : "Copied";
+            out.println(verb + " ACLs: " + added.size() + ", quotas: " + count);
             if (!users.isEmpty()) {
                 out.println("Kafka does not reveal passwords. These users need one (./jofka user set NAME): "
                         + VisibleText.of(String.join(", ", users)));
             }
             return 0;
         }
+    }
+
+    /** Empty if the cluster has no authorizer. */
+    private static Collection<AclBinding> acls(Admin cluster) throws ExecutionException, InterruptedException {
+        try {
+            return cluster.describeAcls(AclBindingFilter.ANY).values().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof SecurityDisabledException) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Changes nothing. Returns a line for each entry that cannot be copied. A quota that the target has keeps its value. */
+    private List<String> plan(Admin target, AclPlan.Source source) throws ExecutionException, InterruptedException {
+        plan = AclPlan.of(source, KafkaAcls.source(acls(target)).rules(), AclPlan.Policy.ONLY_ADD);
+        List<String> unsupported = new ArrayList<>(source.unsupported());
+        var withRights = new DescribeClusterOptions().includeAuthorizedOperations(true);
+        var rights = target.describeCluster(withRights).authorizedOperations().get();
+        if (!plan.steps().isEmpty() && rights != null && !rights.contains(AclOperation.ALTER)) {
+            throw new ExecutionException(
+                    new ClusterAuthorizationException("creating ACLs needs the right to alter the cluster"));
+        }
+        var existing =
+                target.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
+        quotas.forEach((entity, rates) ->
+                existing.getOrDefault(entity, Map.of()).keySet().forEach(rates::remove));
+        quotas.values().removeIf(Map::isEmpty);
+        var checks = target.alterClientQuotas(alterations(false), new AlterClientQuotasOptions().validateOnly(true));
+        for (var checked : checks.values().entrySet()) {
+            try {
+                checked.getValue().get();
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof InvalidRequestException invalid)) {
+                    throw e;
+                }
+                unsupported.add(text(checked.getKey(), Objects.requireNonNull(quotas.remove(checked.getKey()))) + ": "
+                        + invalid.getMessage());
+            }
+        }
+        return unsupported;
+    }
+
+    private List<ClientQuotaAlteration> alterations(boolean removes) {
+        List<ClientQuotaAlteration> all = new ArrayList<>();
+        quotas.forEach((entity, rates) -> {
+            List<ClientQuotaAlteration.Op> changes = new ArrayList<>();
+            rates.forEach((key, rate) -> changes.add(new ClientQuotaAlteration.Op(key, removes ? null : rate)));
+            all.add(new ClientQuotaAlteration(entity, changes));
+        });
+        return all;
+    }
+
+    private List<AclBinding> bindings(Step... steps) {
+        return plan.acls(steps).stream().map(KafkaAcls::binding).toList();
+    }
+
+    /** Removes what it has copied if a step fails. */
+    private void copy(Admin target) throws ExecutionException, InterruptedException {
+        try {
+            target.createAcls(bindings(Step.ADD_DENIES)).all().get();
+            target.alterClientQuotas(alterations(false)).all().get();
+            target.createAcls(bindings(Step.ADD_ALLOWS)).all().get();
+        } catch (ExecutionException failure) {
+            try {
+                for (Step step : List.of(Step.ADD_ALLOWS, Step.ADD_DENIES)) {
+                    var filters = bindings(step).stream().map(AclBinding::toFilter);
+                    target.deleteAcls(filters.toList()).all().get();
+                }
+                target.alterClientQuotas(alterations(true)).all().get();
+                out.println("Nothing was copied.");
+            } catch (ExecutionException again) {
+                out.println("A part may have been copied, but no allow without its denies. Repeat the command.");
+            }
+            throw failure;
+        }
+    }
+
+    private static String text(ClientQuotaEntity entity, Map<String, Double> rates) {
+        StringJoiner text = new StringJoiner(" ", "quota ", "");
+        new TreeMap<>(entity.entries())
+                .forEach((type, name) -> text.add(type + "=" + Objects.requireNonNullElse(name, "*")));
+        rates.forEach((key, rate) -> text.add(
+                key + "=" + BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString()));
+        return VisibleText.of(text.toString());
     }
 
     private Admin connect(Properties settings) {
@@ -180,23 +270,21 @@ public final class ImportCommand {
         Properties settings = new Properties();
         String given = options.get(option);
         Matcher address = ADDRESSES.matcher(Objects.requireNonNullElse(given, ""));
-        for (String file : Stream.of(address.matches() ? null : given, options.get(option + "-config"))
-                .filter(Objects::nonNull)
-                .toList()) {
-            settings.load(new StringReader(text(Path.of(file))));
+        for (String file : Arrays.asList(address.matches() ? null : given, options.get(option + "-config"))) {
+            if (file != null) {
+                settings.load(new StringReader(text(Path.of(file))));
+            }
         }
         if (address.matches()) {
             settings.setProperty(SERVERS, address.group());
-            Optional.ofNullable(address.group(2))
-                    .filter(SecurityProtocol.names()::contains)
-                    .ifPresent(protocol -> settings.putIfAbsent("security.protocol", protocol));
+            if (address.group(2) != null && SecurityProtocol.names().contains(address.group(2))) {
+                settings.putIfAbsent("security.protocol", address.group(2));
+            }
         } else if (given == null) {
             settings.putIfAbsent(SERVERS, defaultAddress);
         }
-        if (settings.getProperty(SERVERS, "").isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the settings have no " + SERVERS + "; use " + option + " ADDRESS " + option + "-config FILE");
-        }
+        boolean hasServers = !settings.getProperty(SERVERS, "").isEmpty();
+        checkArgument(hasServers, "the settings have no %s; use %s ADDRESS %s-config FILE", SERVERS, option, option);
         return settings;
     }
 

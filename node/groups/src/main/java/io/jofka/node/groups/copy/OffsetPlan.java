@@ -5,6 +5,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupResponse.CommittedOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,30 +64,24 @@ public record OffsetPlan(List<NewOffset> commits, List<TopicPartition> obsolete,
                 commits.add(wanted.here());
             }
         }
-        Set<TopicPartition> atSource =
-                source.stream().map(one -> one.here().partition()).collect(Collectors.toSet());
+        Set<TopicPartition> stays = new HashSet<>(local.own());
+        source.forEach(one -> stays.add(one.here().partition()));
         List<TopicPartition> obsolete = local.offsets().keySet().stream()
-                .filter(partition -> policy != Policy.WATCH
-                        && !atSource.contains(partition)
-                        && !local.own().contains(partition))
+                .filter(partition -> policy != Policy.WATCH && !stays.contains(partition))
                 .toList();
         List<Finding> findings = new ArrayList<>();
         String group = local.group();
         if (!ahead.isEmpty()) {
-            findings.add(
-                    Finding.error(
-                            "group-runs-twice",
-                            group,
-                            "Group " + group + " has committed offsets here, and later ones at the source, in "
-                                    + ahead.stream().sorted().limit(MAX_NAMES).collect(Collectors.joining(", ")) + ".",
-                            "To take those of the source, stop it and delete it here. To keep them, delete the group at the source."));
+            String names = ahead.stream().sorted().limit(MAX_NAMES).collect(Collectors.joining(", "));
+            String message =
+                    "Group " + group + " has committed offsets here, and later ones at the source, in " + names;
+            String remedy =
+                    "To take those of the source, stop it and delete it here. To keep them, delete the group at the source.";
+            findings.add(Finding.error("group-runs-twice", group, message + ".", remedy));
         }
         if (local.hasMembers() && !(commits.isEmpty() && obsolete.isEmpty())) {
-            findings.add(Finding.error(
-                    "group-has-members",
-                    group,
-                    "The offsets of group " + group + " cannot be copied while it has members here.",
-                    "Stop them."));
+            String message = "The offsets of group " + group + " cannot be copied while it has members here.";
+            findings.add(Finding.error("group-has-members", group, message, "Stop them."));
             return new OffsetPlan(List.of(), List.of(), findings);
         }
         return new OffsetPlan(commits, obsolete, findings);

@@ -18,8 +18,8 @@ import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,6 +47,7 @@ public final class Copier implements AutoCloseable {
     private static final long REVIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final CopyContext context;
+    private final Platform platform;
     private final String name;
     private final PeriodicThread thread;
     private final TokenBucket rate;
@@ -62,6 +63,7 @@ public final class Copier implements AutoCloseable {
 
     public Copier(CopyContext context, String name) {
         this.context = context;
+        this.platform = context.platform();
         this.name = name;
         this.reviewedNanos = nanos() - REVIEW_NANOS;
         this.rate = new TokenBucket(1, 0, nanos());
@@ -114,14 +116,10 @@ public final class Copier implements AutoCloseable {
             return IDLE_MS;
         }
         if (fetcher == null) {
-            long maxResponseBytes =
-                    MAX_BYTES + context.platform().node().memory().heapBytes() / HEAP_DIVISOR;
-            fetcher = new SourceFetcher(
-                    context.directory(),
-                    name,
-                    link.getSourceClusterId(),
-                    (int) Math.min(Integer.MAX_VALUE, maxResponseBytes),
-                    context.platform().clock());
+            long heapBytes = platform.node().memory().heapBytes();
+            int maxBytes = (int) Math.min(Integer.MAX_VALUE, MAX_BYTES + heapBytes / HEAP_DIVISOR);
+            fetcher =
+                    new SourceFetcher(context.directory(), name, link.getSourceClusterId(), maxBytes, platform.clock());
         }
         List<PartitionCopy> ready = new ArrayList<>(partitions.size());
         boolean expectsMore = false;
@@ -159,7 +157,7 @@ public final class Copier implements AutoCloseable {
     /** Finds the partitions to copy after a change of the metadata, or while some are still opening. */
     private void review() {
         reviewedNanos = nanos();
-        ClusterImage image = context.platform().images().current();
+        ClusterImage image = platform.images().current();
         if (image.index() == reviewedIndex && partitions.values().stream().noneMatch(PartitionCopy::isOver)) {
             return;
         }
@@ -174,33 +172,26 @@ public final class Copier implements AutoCloseable {
                     .forEach(copy -> addLed(copy, machineTopic(image, copy, progress), led));
         }
         if (fetcher != null) {
-            fetcher.retain(led.values().stream()
-                    .filter(partition -> partition.equals(partitions.get(partition.id())))
-                    .map(PartitionCopy::source)
-                    .collect(Collectors.toSet()));
+            var kept = led.values().stream().filter(partition -> partition.equals(partitions.get(partition.id())));
+            fetcher.retain(kept.map(PartitionCopy::source).collect(Collectors.toSet()));
         }
         partitions = led;
     }
 
     private CopyMachine.Topic machineTopic(ClusterImage image, TopicCopy copy, ProgressRow progress) {
-        TopicSettings settings = context.platform()
-                .metadata()
-                .configs()
-                .settings(image, copy.topic().configs());
+        var settings =
+                platform.metadata().configs().settings(image, copy.topic().configs());
         long completeMs = LinkRows.completeUntilMs(progress, copy.name());
-        return new CopyMachine.Topic(
-                settings.compact(),
-                settings.deleteRetentionMs(),
-                completeMs == 0 && copy.row().getHadRecords()
-                        ? CopyMachine.NEVER
-                        : Math.max(copy.row().getSinceMs(), completeMs));
+        boolean isIncomplete = completeMs == 0 && copy.row().getHadRecords();
+        long untilMs = isIncomplete ? CopyMachine.NEVER : Math.max(copy.row().getSinceMs(), completeMs);
+        return new CopyMachine.Topic(settings.compact(), settings.deleteRetentionMs(), untilMs);
     }
 
     private void addLed(TopicCopy copy, CopyMachine.Topic topic, Map<TopicPartition, PartitionCopy> led) {
         for (PartitionImage partition : copy.topic().partitions()) {
             TopicPartition id = new TopicPartition(copy.topic().id(), partition.partition());
             PartitionCopy known = partitions.get(id);
-            if (partition.leader() != context.platform().nodeId()) {
+            if (partition.leader() != platform.nodeId()) {
                 continue;
             } else if (known != null && !known.isOver()) {
                 known.update(copy, topic);
@@ -212,7 +203,7 @@ public final class Copier implements AutoCloseable {
                     .getNow(Optional.empty())
                     .filter(open -> CopyEpochs.isCopy(open.offsets().leaderEpoch()));
             if (leadership.isPresent()) {
-                led.put(id, new PartitionCopy(context, copy, topic, id.partition(), leadership.get(), this::received));
+                led.put(id, new PartitionCopy(context, copy, topic, id, leadership.get(), this::received));
             } else {
                 reviewedIndex = -1;
             }
@@ -244,7 +235,7 @@ public final class Copier implements AutoCloseable {
     }
 
     private long nanos() {
-        return context.platform().clock().nanos();
+        return platform.clock().nanos();
     }
 
     /** The thread disconnects and ends after its current step. */

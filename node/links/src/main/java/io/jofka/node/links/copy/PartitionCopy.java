@@ -51,14 +51,14 @@ final class PartitionCopy implements SourceRequest {
             CopyContext context,
             TopicCopy copy,
             CopyMachine.Topic topic,
-            int number,
+            TopicPartition id,
             PartitionLeadership leadership,
             LongConsumer traffic) {
         this.context = context;
         this.copy = copy;
         this.topic = topic;
-        this.id = new TopicPartition(copy.topic().id(), number);
-        this.source = new SourcePartition(copy.name(), number);
+        this.id = id;
+        this.source = new SourcePartition(copy.name(), id.partition());
         this.leadership = leadership;
         this.traffic = traffic;
         this.retryAtNanos = nanos();
@@ -120,20 +120,14 @@ final class PartitionCopy implements SourceRequest {
     private @Nullable CopyMachine load(PartitionOffsets at) {
         long end = at.logEndOffset();
         if (at.logStartOffset() == end) {
-            boolean adopts = LinkRows.link(
-                            context.platform().images().current(), copy.row().getLink())
-                    .filter(LinkRow::getAdopt)
-                    .isPresent();
+            var image = context.platform().images().current();
+            Optional<LinkRow> link = LinkRows.link(image, copy.row().getLink());
+            boolean adopts = link.filter(LinkRow::getAdopt).isPresent();
             return adopts ? CopyMachine.adoptingEmpty(end) : new CopyMachine(end, Optional.empty());
         }
-        List<FetchOutcome> outcomes = context.broker()
-                .fetch()
-                .fetchReady(new FetchService.FetchRequest(
-                        List.of(new FetchService.FetchPosition(id, end - 1, 1)),
-                        1,
-                        1,
-                        0,
-                        FetchService.Isolation.READ_UNCOMMITTED));
+        var last = List.of(new FetchService.FetchPosition(id, end - 1, 1));
+        var request = new FetchService.FetchRequest(last, 1, 1, 0, FetchService.Isolation.READ_UNCOMMITTED);
+        List<FetchOutcome> outcomes = context.broker().fetch().fetchReady(request);
         try {
             if (outcomes.getFirst() instanceof FetchOutcome.Data data && data.hasRecords()) {
                 ByteBuffer batch = data.slice().toBuffer();
@@ -229,14 +223,10 @@ final class PartitionCopy implements SourceRequest {
     private void reportExpired(long offsets, long before) {
         if (offsets > 0) {
             String link = copy.row().getLink();
-            context.platform()
-                    .node()
-                    .events()
-                    .publish(
-                            "link.skipped",
-                            "The source of link " + link + " deleted " + offsets + " offsets of " + source
-                                    + " near offset " + before + " before they were copied.",
-                            Map.of("link", link, "topic", source.topic(), "partition", source.number()));
+            String message = "The source of link " + link + " deleted " + offsets + " offsets of " + source
+                    + " near offset " + before + " before they were copied.";
+            Map<String, Object> details = Map.of("link", link, "topic", source.topic(), "partition", source.number());
+            context.platform().node().events().publish("link.skipped", message, details);
         }
     }
 

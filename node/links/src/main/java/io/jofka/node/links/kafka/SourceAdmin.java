@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,6 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -74,22 +74,21 @@ public final class SourceAdmin implements AutoCloseable {
     }
 
     public String clusterId() {
-        return get(
-                "Asking the source for its cluster id", admin.describeCluster().clusterId());
+        var cluster = admin.describeCluster();
+        return get("Asking the source for its cluster id", cluster.clusterId());
     }
 
     /** The topics with these names that the link's user may describe. */
     public SortedMap<String, SourceTopic> topics(Predicate<String> names) {
         List<String> selected = topicNames().stream().filter(names).toList();
         var descriptions = admin.describeTopics(selected).topicNameValues();
-        var configs = admin.describeConfigs(selected.stream()
-                        .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                        .toList())
-                .values();
+        var resources = selected.stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name));
+        var configs = admin.describeConfigs(resources.toList()).values();
         SortedMap<String, SourceTopic> topics = new TreeMap<>();
         configs.forEach((resource, config) -> {
-            String action = "Describing topic " + resource.name() + " of the source";
-            TopicDescription topic = get(action, Objects.requireNonNull(descriptions.get(resource.name())));
+            String name = resource.name();
+            String action = "Describing topic " + name + " of the source";
+            TopicDescription topic = get(action, Objects.requireNonNull(descriptions.get(name)));
             Map<String, String> values = new HashMap<>();
             Set<String> own = new TreeSet<>();
             for (ConfigEntry entry : get(action + " with its settings", config).entries()) {
@@ -100,14 +99,8 @@ public final class SourceAdmin implements AutoCloseable {
                     own.add(entry.name());
                 }
             }
-            topics.put(
-                    topic.name(),
-                    new SourceTopic(
-                            topic.name(),
-                            SourceTopic.idOf(topic.topicId()),
-                            topic.partitions().size(),
-                            values,
-                            own));
+            int count = topic.partitions().size();
+            topics.put(name, new SourceTopic(name, SourceTopic.idOf(topic.topicId()), count, values, own));
         });
         return topics;
     }
@@ -125,9 +118,9 @@ public final class SourceAdmin implements AutoCloseable {
     /** Partitions that do not answer are missing. */
     public Map<SourcePartition, ListOffsetsResultInfo> list(
             Collection<SourcePartition> partitions, OffsetSpec which, boolean stable) {
-        ListOffsetsResult result = admin.listOffsets(
-                partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which)),
-                new ListOffsetsOptions(stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
+        var asked = partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which));
+        var isolation = stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
+        var result = admin.listOffsets(asked, new ListOffsetsOptions(isolation));
         Map<SourcePartition, ListOffsetsResultInfo> found = new HashMap<>();
         partitions.forEach(one -> find(result.partitionResult(one.toKafka())).ifPresent(info -> found.put(one, info)));
         return found;
@@ -145,15 +138,13 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** Before Kafka 2.6, the list has no states. */
     private boolean hasMembers(GroupListing group) {
-        return group.groupState()
-                .map(state -> state != GroupState.EMPTY && state != GroupState.DEAD)
-                .orElseGet(() -> get(
-                                "Describing group " + group.groupId() + " of the source",
-                                admin.describeClassicGroups(List.of(group.groupId()))
-                                        .all())
-                        .values()
-                        .stream()
-                        .anyMatch(described -> !described.members().isEmpty()));
+        GroupState state = group.groupState().orElse(null);
+        if (state != null) {
+            return state != GroupState.EMPTY && state != GroupState.DEAD;
+        }
+        var asked = admin.describeClassicGroups(List.of(group.groupId())).all();
+        var described = get("Describing group " + group.groupId() + " of the source", asked);
+        return described.values().stream().anyMatch(one -> !one.members().isEmpty());
     }
 
     /**
@@ -162,34 +153,27 @@ public final class SourceAdmin implements AutoCloseable {
      * @param stable whether to leave out, or wait for, offsets that an open transaction may change
      */
     public Map<String, Map<SourcePartition, CommittedOffset>> offsets(List<Group> groups, boolean stable) {
-        Map<String, ListConsumerGroupOffsetsSpec> asked = new HashMap<>();
-        groups.stream()
-                .filter(group -> !group.isQueue())
-                .forEach(group -> asked.put(group.name(), new ListConsumerGroupOffsetsSpec()));
+        var names = groups.stream().filter(group -> !group.isQueue()).map(Group::name);
+        var asked = Maps.toMap(names.toList(), _ -> new ListConsumerGroupOffsetsSpec());
         Map<String, Map<SourcePartition, CommittedOffset>> all = new TreeMap<>();
         if (asked.isEmpty()) {
             return all;
         }
         var options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
-        get(
-                        "Reading the offsets of the source's groups",
-                        admin.listConsumerGroupOffsets(asked, options).all())
-                .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
-                    if (offset != null) {
-                        all.computeIfAbsent(group, _ -> new HashMap<>())
-                                .put(
-                                        SourcePartition.of(partition),
-                                        new CommittedOffset(offset.offset(), offset.metadata()));
-                    }
+        var result = admin.listConsumerGroupOffsets(asked, options).all();
+        var byGroup = get("Reading the offsets of the source's groups", result);
+        byGroup.forEach((group, found) -> Maps.filterValues(found, Objects::nonNull)
+                .forEach((partition, offset) -> {
+                    var offsets = all.computeIfAbsent(group, _ -> new HashMap<>());
+                    offsets.put(SourcePartition.of(partition), new CommittedOffset(offset.offset(), offset.metadata()));
                 }));
         return all;
     }
 
     /** The partitions in which a group has an offset; empty if the source does not answer. */
     public Optional<Set<SourcePartition>> committedPartitions(String group) {
-        return find(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-                .map(offsets ->
-                        offsets.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()));
+        var offsets = find(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+        return offsets.map(all -> all.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()));
     }
 
     public Acls acls() {
@@ -204,9 +188,8 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The transactional ids; empty if the source does not tell. */
     public Optional<List<String>> transactionalIds() {
-        return find(admin.listTransactions().all())
-                .map(all ->
-                        all.stream().map(TransactionListing::transactionalId).toList());
+        var listed = find(admin.listTransactions().all()).map(Collection::stream);
+        return listed.map(all -> all.map(TransactionListing::transactionalId).toList());
     }
 
     /**
@@ -214,11 +197,9 @@ public final class SourceAdmin implements AutoCloseable {
      * unless the source shows its producers and all their transactions, which needs Kafka 3.0 and the right to describe their ids.
      */
     public Set<SourcePartition> withoutPendingCommit(Set<SourcePartition> partitions) {
-        if (partitions.isEmpty()) {
-            return Set.of();
-        }
-        Collection<TransactionListing> transactions =
-                find(admin.listTransactions().all()).orElse(List.of());
+        Collection<TransactionListing> transactions = partitions.isEmpty()
+                ? List.of()
+                : find(admin.listTransactions().all()).orElse(List.of());
         if (transactions.isEmpty()) {
             return Set.of();
         }
@@ -234,19 +215,15 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** Tests the producers of a partition. A transaction that is not listed may be in any state. */
     static Predicate<List<ProducerState>> hasNoPendingCommit(Collection<TransactionListing> transactions) {
+        var mayCommit = EnumSet.of(TransactionState.PREPARE_COMMIT, TransactionState.UNKNOWN);
         Set<Long> notCommitting = transactions.stream()
-                .filter(one ->
-                        one.state() != TransactionState.PREPARE_COMMIT && one.state() != TransactionState.UNKNOWN)
+                .filter(one -> !mayCommit.contains(one.state()))
                 .map(TransactionListing::producerId)
                 .collect(Collectors.toSet());
         return producers -> producers.stream()
-                .filter(SourceAdmin::isTransactional)
-                .allMatch(producer -> notCommitting.contains(producer.producerId()));
-    }
-
-    private static boolean isTransactional(ProducerState producer) {
-        return producer.currentTransactionStartOffset().isPresent()
-                || producer.coordinatorEpoch().orElse(-1) >= 0;
+                .filter(one -> one.currentTransactionStartOffset().isPresent()
+                        || one.coordinatorEpoch().orElse(-1) >= 0)
+                .allMatch(transactional -> notCommitting.contains(transactional.producerId()));
     }
 
     /** Without those that the source marks as internal. */
@@ -282,11 +259,8 @@ public final class SourceAdmin implements AutoCloseable {
     }
 
     private static <T> Optional<T> find(KafkaFuture<T> result) {
-        return result.toCompletionStage()
-                .thenApply(Optional::of)
-                .exceptionally(_ -> Optional.empty())
-                .toCompletableFuture()
-                .join();
+        var found = result.toCompletionStage().thenApply(Optional::of);
+        return found.exceptionally(_ -> Optional.empty()).toCompletableFuture().join();
     }
 
     @Override

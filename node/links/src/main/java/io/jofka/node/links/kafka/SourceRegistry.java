@@ -1,11 +1,13 @@
 package io.jofka.node.links.kafka;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -29,17 +31,17 @@ public final class SourceRegistry implements AutoCloseable {
     private final HttpClient client;
 
     SourceRegistry(Map<String, Object> settings) {
-        url = text(settings, PREFIX + "url")
-                .map(urls -> urls.split(",", 2)[0].strip().replaceAll("/+$", ""))
-                .filter(given -> given.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?"))
-                .orElseThrow(
-                        () -> new SourceException(
-                                "The connection of the link must set schema.registry.url to an address such as https://registry:8081."));
+        String first = text(settings, PREFIX + "url").orElse("").split(",", 2)[0];
+        url = first.strip().replaceAll("/+$", "");
+        if (!url.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
+            throw new SourceException(
+                    "The connection of the link must set schema.registry.url to an address such as https://registry:8081.");
+        }
+        Optional<String> basic = text(settings, "basic.auth.user.info")
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         authorization = text(settings, "bearer.auth.token")
                 .map(token -> "Bearer " + token)
-                .or(() -> text(settings, "basic.auth.user.info")
-                        .map(login ->
-                                "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+                .or(() -> basic);
         if (!authorization.orElse("").matches("[ -~]*")) {
             throw new SourceException(
                     "bearer.auth.token in the connection of the link has characters that no token has.");
@@ -51,17 +53,13 @@ public final class SourceRegistry implements AutoCloseable {
     }
 
     private static Optional<String> text(Map<String, Object> settings, String key) {
-        return Optional.ofNullable(settings.get(key))
-                .map(value -> value.toString().strip());
+        return Optional.ofNullable(settings.get(key)).map(Object::toString).map(String::strip);
     }
 
     private static SSLContext tls(Map<String, Object> settings) {
         Map<String, Object> own = new HashMap<>();
-        settings.forEach((key, value) -> {
-            if (key.startsWith(PREFIX + "ssl.")) {
-                own.put(key.substring(PREFIX.length()), value);
-            }
-        });
+        Maps.filterKeys(settings, key -> key.startsWith(PREFIX + "ssl."))
+                .forEach((key, value) -> own.put(key.substring(PREFIX.length()), value));
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(own));
             return factory.sslContext();
@@ -71,25 +69,19 @@ public final class SourceRegistry implements AutoCloseable {
     /** The JSON at a path, as maps and lists. Empty if the response is 404. */
     public Optional<Object> find(String path) {
         String action = "Reading " + url + path;
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "application/json");
+        var request = HttpRequest.newBuilder(URI.create(url + path)).header("Accept", "application/json");
         authorization.ifPresent(value -> request.header("Authorization", value));
-        var pending = client.sendAsync(
-                request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+        var pending = client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
         try {
             HttpResponse<byte[]> response = pending.get(SourceSettings.TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            if (path.startsWith("/subjects?")
-                    && (response.statusCode() == 404
-                            || (response.statusCode() == 200
-                                    && !JSON.readTree(response.body()).isArray()))) {
+            int status = response.statusCode();
+            if (status != 200 && status != 404) {
+                throw new SourceException(action + " failed with status " + status + ".");
+            } else if (path.startsWith("/subjects?")
+                    && (status == 404 || !JSON.readTree(response.body()).isArray())) {
                 throw new SourceException("There is no schema registry at " + url + ".");
-            } else if (response.statusCode() != 200 && response.statusCode() != 404) {
-                throw new SourceException(action + " failed with status " + response.statusCode() + ".");
             }
-            return response.statusCode() == 404
-                    ? Optional.empty()
-                    : Optional.ofNullable(JSON.readValue(response.body(), Object.class));
+            return Optional.ofNullable(status == 404 ? null : JSON.readValue(response.body(), Object.class));
         } catch (ExecutionException | TimeoutException | IOException e) {
             pending.cancel(true);
             throw SourceException.of(action, e);

@@ -1,6 +1,7 @@
 package io.jofka.node.links.kafka;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Maps;
 import io.jofka.api.TextFiles;
 import io.jofka.node.groups.message.SubscriptionStart;
 import java.io.IOException;
@@ -50,17 +51,11 @@ record SourceSettings(Map<String, Object> values, Node bootstrap) {
         } catch (IOException | IllegalArgumentException e) {
             throw new SourceException("The connection of the link cannot be read: " + e.getMessage() + ".");
         }
-        Map<String, Object> values = new HashMap<>(Map.of(
-                AdminClientConfig.CLIENT_ID_CONFIG,
-                SubscriptionStart.LINK_CLIENT + link,
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                TIMEOUT_MS,
-                AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG,
-                ""));
-        given.stringPropertyNames().forEach(key -> values.put(key, given.getProperty(key)));
-        values.putIfAbsent(
-                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                values.get(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG));
+        Map<String, Object> values = new HashMap<>(Maps.fromProperties(given));
+        values.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, SubscriptionStart.LINK_CLIENT + link);
+        values.putIfAbsent(AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG, "");
+        Object timeout = values.computeIfAbsent(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, _ -> TIMEOUT_MS);
+        values.putIfAbsent(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeout);
         if (given.getProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, "").isBlank()) {
             throw new SourceException(file + " must set bootstrap.servers.");
         }
@@ -90,13 +85,20 @@ record SourceSettings(Map<String, Object> values, Node bootstrap) {
     private static Node probe(Map<String, Object> values) {
         Map<String, Object> anonymous = new HashMap<>(values);
         String protocol = new AdminClientConfig(values).getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG);
-        anonymous.put(
-                AdminClientConfig.SECURITY_PROTOCOL_CONFIG,
-                protocol.toUpperCase(Locale.ROOT).replace("SASL_", ""));
+        String withoutLogin = protocol.toUpperCase(Locale.ROOT).replace("SASL_", "");
+        anonymous.put(AdminClientConfig.SECURITY_PROTOCOL_CONFIG, withoutLogin);
         AdminClientConfig config = new AdminClientConfig(anonymous);
         List<String> addresses = config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG);
         List<Node> servers = new ArrayList<>();
-        addresses.forEach(address -> servers.add(server(-1 - servers.size(), address)));
+        for (String address : addresses) {
+            String host = Utils.getHost(address);
+            Integer port = Utils.getPort(address);
+            if (host == null || port == null) {
+                throw new SourceException(
+                        "bootstrap.servers must list addresses such as kafka-1:9092, not " + address + ".");
+            }
+            servers.add(new Node(-1 - servers.size(), host, port));
+        }
         NetworkClient client = networkClient(config, PROBE_BYTES);
         try {
             long deadlineMs = Time.SYSTEM.milliseconds() + TIMEOUT_MS;
@@ -117,16 +119,6 @@ record SourceSettings(Map<String, Object> values, Node bootstrap) {
         }
         throw new SourceException("No Kafka port answers at " + String.join(", ", addresses)
                 + " with security.protocol=" + protocol + ".");
-    }
-
-    private static Node server(int id, String address) {
-        String host = Utils.getHost(address);
-        Integer port = Utils.getPort(address);
-        if (host == null || port == null) {
-            throw new SourceException(
-                    "bootstrap.servers must list addresses such as kafka-1:9092, not " + address + ".");
-        }
-        return new Node(id, host, port);
     }
 
     /** A client that leaves the choice of brokers to its caller, and disconnects if a response has more bytes. */

@@ -3,7 +3,6 @@ package io.jofka.node.links.kafka;
 import io.jofka.node.links.proto.LinkRow;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -28,7 +27,7 @@ public final class Sources implements AutoCloseable {
         SourceAdmin source = connected.get(link.getName());
         if (source == null) {
             SourceAdmin fresh = connect(link.getName());
-            source = Objects.requireNonNullElse(connected.putIfAbsent(link.getName(), fresh), fresh);
+            source = connected.computeIfAbsent(link.getName(), _ -> fresh);
             if (!source.equals(fresh)) {
                 fresh.close();
             }

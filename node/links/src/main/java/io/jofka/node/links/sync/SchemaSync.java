@@ -67,9 +67,8 @@ final class SchemaSync {
             subjects.add(RegistryState.GLOBAL);
             subjects.forEach(subject -> read(reader, here, subject, content));
             // a subject may also be missing from the list for lack of rights
-            for (String subject : here.copiedFrom(link.getSourceClusterId())
-                    .filter(name -> !subjects.contains(name))
-                    .toList()) {
+            var unlisted = here.copiedFrom(link.getSourceClusterId()).filter(name -> !subjects.contains(name));
+            for (String subject : unlisted.toList()) {
                 try {
                     read(reader, here, subject, content);
                     subjects.add(subject);
@@ -78,9 +77,8 @@ final class SchemaSync {
                 }
             }
             int issued = Math.max(highestId, reader.maxId(highestId));
-            int reserved = link.getHasReservedIds()
-                    ? 0
-                    : Math.clamp((long) issued + RESERVED_IDS, 0, Math.max(issued, Integer.MAX_VALUE / 2));
+            int above = Math.clamp((long) issued + RESERVED_IDS, 0, Math.max(issued, Integer.MAX_VALUE / 2));
+            int reserved = link.getHasReservedIds() ? 0 : above;
             Policy mirroring = link.getAdopt() ? Policy.LINK_ADOPTS : Policy.LINK_MIRRORS;
             Policy policy = LinkRows.mirrors(context.image(), link) ? mirroring : Policy.LINK_ADDS;
             SchemaCopy.Plan plan = plan(link, here, content.put("maxId", issued), policy, subjects, reserved);
@@ -94,10 +92,7 @@ final class SchemaSync {
                     context.table().changeLink(link.getName(), row -> row.setHasReservedIds(true));
                 }
                 compared.addAll(subjects);
-                plan.findings().stream()
-                        .filter(Finding::blocks)
-                        .map(Finding::subject)
-                        .forEach(compared::remove);
+                plan.findings().stream().filter(Finding::blocks).forEach(error -> compared.remove(error.subject()));
                 scannedMaxId = maxId;
                 scannedMs = context.wallMs();
             }
@@ -113,27 +108,16 @@ final class SchemaSync {
     private void read(RegistryReader reader, RegistryState here, String subject, ObjectNode content) {
         boolean isEqual = false;
         boolean hasProbed = !compared.contains(subject);
-        var numbers = subject.isEmpty()
-                ? Map.<Integer, Boolean>of()
-                : reader.versions(subject).descendingMap();
-        for (int number : numbers.keySet()) {
-            boolean isDeleted = numbers.getOrDefault(number, false);
+        for (var listed : reader.versions(subject).descendingMap().entrySet()) {
+            int number = listed.getKey();
+            boolean isDeleted = listed.getValue();
             StoredVersion own = here.version(subject, number, true).orElse(StoredVersion.getDefaultInstance());
             if (isEqual && own.getDeleted() == isDeleted && !own.getOrigin().isEmpty()) {
+                Map<String, Object> known = new HashMap<>(Map.of("subject", subject, "version", number));
                 var references = here.requireSchema(own.getId()).getReferencesList().stream()
                         .map(to ->
                                 Map.of("name", to.getName(), "subject", to.getSubject(), "version", to.getVersion()));
-                Map<String, Object> known = Map.of(
-                        "subject",
-                        subject,
-                        "version",
-                        number,
-                        "id",
-                        own.getId(),
-                        "deleted",
-                        isDeleted,
-                        "references",
-                        references.toList());
+                known.putAll(Map.of("id", own.getId(), "deleted", isDeleted, "references", references.toList()));
                 add(known, content);
             } else {
                 int id = add(reader.version(subject, number, isDeleted), content);
@@ -141,9 +125,8 @@ final class SchemaSync {
                 hasProbed |= own.getId() > 0;
             }
         }
-        Map<String, Object> level = new HashMap<>(reader.config(subject));
-        level.keySet().retainAll(Set.of(RegistryState.LEVEL));
-        content.withArray("settings").addObject().put("subject", subject).set("values", JSON.valueToTree(level));
+        ObjectNode level = JSON.<ObjectNode>valueToTree(reader.config(subject)).retain(RegistryState.LEVEL);
+        content.withArray("settings").addObject().put("subject", subject).set("values", level);
     }
 
     /** Returns its id; 0 if it is empty. */
@@ -160,19 +143,18 @@ final class SchemaSync {
     }
 
     /** Copies one schema with all that it references. A wrong id costs the source one request. */
-    void copyOne(LinkRow link, SourceRegistry source, int id) {
-        RegistryReader reader = new RegistryReader(source::find, new HashSet<>());
+    void copyOne(LinkRow link, RegistryReader reader, int id) {
         RegistryState here = context.schemas().reads().state();
         ObjectNode content = JSON.createObjectNode();
-        Deque<Object> open = new ArrayDeque<>(RegistryReader.items(
-                source.find("/schemas/ids/" + id + "/versions?deleted=true").orElse(List.of())));
+        var users = reader.get().apply("/schemas/ids/" + id + "/versions?deleted=true");
+        Deque<Object> open = new ArrayDeque<>(RegistryReader.items(users.orElse(List.of())));
         Set<String> subjects = new LinkedHashSet<>();
         for (Set<String> seen = new HashSet<>(); !open.isEmpty(); ) {
             Map<String, Object> name = RegistryReader.members(open.remove());
             if (name.get("subject") instanceof String subject
                     && name.get("version") instanceof Integer number
                     && seen.add(number + subject)) {
-                Map<String, Object> version =
+                var version =
                         reader.version(subject, number, reader.versions(subject).getOrDefault(number, false));
                 add(version, content);
                 subjects.add(subject);
@@ -188,9 +170,7 @@ final class SchemaSync {
     private SchemaCopy.Plan plan(
             LinkRow link, RegistryState here, ObjectNode content, Policy policy, Set<String> subjects, int reserved) {
         SchemaCopy.Source source = context.schemas().read(content, policy, link.getSourceClusterId(), here);
-        var selected = subjects.stream()
-                .map(name -> new SchemaCopy.Subject(name, name, false))
-                .toList();
+        var selected = subjects.stream().map(SchemaCopy.Subject::new).toList();
         var scope = new SchemaCopy.Scope(selected, reserved, Map.of());
         return SchemaCopy.plan(here, source, policy, scope, context.schemas().maxBytes());
     }

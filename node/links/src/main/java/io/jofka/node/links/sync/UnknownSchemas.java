@@ -9,8 +9,8 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.registry.machine.RegistryError;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -52,13 +52,12 @@ public final class UnknownSchemas {
     }
 
     private boolean copy(LinkRow link, SourceRegistry source, String name) {
+        RegistryReader reader = new RegistryReader(source::find, new HashSet<>());
         Object id = name.matches("-?\\d+")
                 ? Integer.valueOf(name)
-                : new RegistryReader(source::find, Set.of())
-                        .members("/schemas/guids/" + name)
-                        .get("id");
+                : reader.members("/schemas/guids/" + name).get("id");
         if (id instanceof Integer number && number > 0) {
-            new SchemaSync(context).copyOne(link, source, number);
+            new SchemaSync(context).copyOne(link, reader, number);
         }
         return true;
     }

@@ -28,16 +28,14 @@ public final class RestoredSubjects {
 
     public void addTopic(String topic, String newName, Map<String, String> configs) {
         String strategy = configs.getOrDefault("schema.subjects", "topic");
-        saved.subjects(strategy.equals("record") ? "" : topic + "-")
-                .filter(mayAdd)
-                .forEach(subject -> {
-                    if (strategy.equals("topic")
-                            ? subject.equals(topic + "-key") || subject.equals(topic + "-value")
-                            : !subject.endsWith("-key") && !subject.endsWith("-value")) {
-                        String name = strategy.equals("record") ? subject : newName + subject.substring(topic.length());
-                        subjects.add(new SchemaCopy.Subject(subject, name, false));
-                    }
-                });
+        boolean isByRecord = strategy.equals("record");
+        Predicate<String> fits = strategy.equals("topic")
+                ? Set.of(topic + "-key", topic + "-value")::contains
+                : subject -> !subject.endsWith("-key") && !subject.endsWith("-value");
+        saved.subjects(isByRecord ? "" : topic + "-").filter(mayAdd.and(fits)).forEach(subject -> {
+            String name = isByRecord ? subject : newName + subject.substring(topic.length());
+            subjects.add(new SchemaCopy.Subject(subject, name, false));
+        });
     }
 
     /** Adds a subject for each schema that records name. With {@code all}, it adds everything. */
@@ -45,18 +43,19 @@ public final class RestoredSubjects {
         List<SchemaCopy.Subject> selected = new ArrayList<>();
         Predicate<String> isSelected =
                 name -> selected.stream().anyMatch(one -> one.there().equals(name));
-        (all ? Stream.concat(saved.subjects(""), Stream.of(RegistryState.GLOBAL)) : Stream.<String>empty())
-                .forEach(name -> selected.add(new SchemaCopy.Subject(name, name, false)));
+        if (all) {
+            saved.subjects("").map(SchemaCopy.Subject::new).forEach(selected::add);
+            selected.add(new SchemaCopy.Subject(RegistryState.GLOBAL));
+        }
         selected.addAll(subjects);
-        uses.originsById()
-                .forEach((id, origins) -> (origins.isEmpty() && !saved.isReachable(List.of(id), isSelected)
-                                ? saved.usages(id)
-                                        .map(RegistryState.Usage::subject)
-                                        .filter(mayAdd)
-                                        .sorted()
-                                        .limit(1)
-                                : origins.stream().filter(mayAdd))
-                        .forEach(name -> selected.add(new SchemaCopy.Subject(name, name, false))));
+        uses.originsById().forEach((id, origins) -> {
+            Stream<String> names = origins.stream().filter(mayAdd);
+            if (origins.isEmpty() && !saved.isReachable(List.of(id), isSelected)) {
+                var users = saved.usages(id).map(RegistryState.Usage::subject);
+                names = users.filter(mayAdd).sorted().limit(1);
+            }
+            names.map(SchemaCopy.Subject::new).forEach(selected::add);
+        });
         var source = new SchemaCopy.Source(saved, "", Set.of(), List.of());
         var scope = all ? SchemaCopy.Scope.withIds(selected, saved) : new SchemaCopy.Scope(selected, 0, uses.retired());
         return SchemaCopy.plan(new RegistryState(own), source, SchemaCopy.Policy.RESTORE, scope, Long.MAX_VALUE);

@@ -64,16 +64,18 @@ public final class SchemaCopy {
      *
      * @param revives whether versions that are soft-deleted only here come back, also if the subject has live ones
      */
-    public record Subject(String there, String here, boolean revives) {}
+    public record Subject(String there, String here, boolean revives) {
+        public Subject(String name) {
+            this(name, name, false);
+        }
+    }
 
     /** What is copied, besides the versions that it references. No id up to {@code maxId} is issued here afterwards. */
     public record Scope(List<Subject> subjects, int maxId, Map<Integer, RetiredId> retired) {
         /** With all ids that a registry has issued. */
         public static Scope withIds(List<Subject> subjects, RegistryState of) {
-            return new Scope(
-                    subjects,
-                    of.maxId(),
-                    of.retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+            var retired = of.retired().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            return new Scope(subjects, of.maxId(), retired);
         }
     }
 
@@ -87,10 +89,8 @@ public final class SchemaCopy {
         }
 
         public List<RegistryCommand> added() {
-            return changes.stream()
-                    .map(Change::command)
-                    .filter(RegistryCommand::hasAdd)
-                    .toList();
+            var commands = changes.stream().map(Change::command);
+            return commands.filter(RegistryCommand::hasAdd).toList();
         }
     }
 
@@ -174,9 +174,8 @@ public final class SchemaCopy {
             }
         }
         String what = "version " + version.getNumber() + " of " + subject;
-        StoredVersion wanted = policy == Policy.RESTORE
-                ? version
-                : version.toBuilder().setOrigin(source.origin()).build();
+        StoredVersion copy = version.toBuilder().setOrigin(source.origin()).build();
+        StoredVersion wanted = policy == Policy.RESTORE ? version : copy;
         StoredVersion own = here.version(subject, version.getNumber(), true).orElse(null);
         if (own == null || own.getId() != id) {
             reserve(there.maxId(), List.of());
@@ -201,9 +200,8 @@ public final class SchemaCopy {
 
     /** One of two versions with the same number goes to another subject, so that the records of both can be decoded. */
     private void makeRoom(String subject, StoredVersion own, int id) {
-        RegistryCommand.Builder aside = addition(
-                RegistryState.lost(subject, id),
-                StoredVersion.newBuilder().setNumber(1).setId(id).build());
+        var first = StoredVersion.newBuilder().setNumber(1).setId(id);
+        RegistryCommand.Builder aside = addition(RegistryState.lost(subject, id), first.build());
         if (new RegistryMachine(here, maxBytes).decide(aside.build()).getStatus() != RegistryReply.Status.DONE) {
             return; // the addition tells why
         }
@@ -222,14 +220,12 @@ public final class SchemaCopy {
     }
 
     private void followDeletions(String subject) {
-        for (StoredVersion own :
-                here.versions(subject, true).filter(this::isCopy).toList()) {
+        for (var own : here.versions(subject, true).filter(this::isCopy).toList()) {
             if (there.version(subject, own.getNumber(), true).isPresent()
                     || subject.equals(RegistryState.lost(subject, own.getId()))) {
                 continue;
             }
-            if (mirrors
-                    && source.unread().stream().noneMatch(one -> one.subject().equals(subject))) {
+            if (mirrors && source.unread().stream().map(Finding::subject).noneMatch(subject::equals)) {
                 move(subject, own, true);
             } else {
                 keep(subject, "version " + own.getNumber() + " of " + subject + " exists here, but not");
@@ -317,11 +313,9 @@ public final class SchemaCopy {
             machine.require(command.build());
         } catch (RegistryError e) {
             StoredVersion version = command.getAdd().getVersion();
-            findings.add(
-                    command.hasAdd()
-                            ? policy.rejection(command.getSubject(), version.getNumber(), version.getId(), e)
-                            : Finding.error(
-                                    "schema-conflict", command.getSubject(), String.valueOf(e.getMessage()), ""));
+            String subject = command.getSubject();
+            Finding other = Finding.error("schema-conflict", subject, String.valueOf(e.getMessage()), "");
+            findings.add(command.hasAdd() ? policy.rejection(subject, version.getNumber(), version.getId(), e) : other);
         }
         if (!machine.rows().isEmpty()) {
             changes.add(new Change(text, command.build(), machine.rows()));

@@ -65,10 +65,9 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
             }
         }
         saved.path("settings").forEach(settings -> addSettings(machine, settings, unread));
-        machine.require(in(RegistryState.GLOBAL)
-                .setMaxId(saved.path("maxId").asInt())
-                .putAllRetired(DeletedIds.parse(saved.path("deletedIds").valueStream()))
-                .build());
+        var ids = in(RegistryState.GLOBAL).setMaxId(saved.path("maxId").asInt());
+        ids.putAllRetired(DeletedIds.parse(saved.path("deletedIds").valueStream()));
+        machine.require(ids.build());
         return new SchemaCopy.Source(machine.state(), origin, withoutGuid, unread);
     }
 
@@ -89,12 +88,12 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
                 throw new RegistryError(42201, "It references " + name(to) + ", which is missing.");
             }
         }
-        return known.schema(request.version().getId())
-                .filter(_ -> !version.has("schema"))
-                .map(schema -> in(request.subject())
-                        .setAdd(AddVersion.newBuilder().setSchema(schema).setVersion(request.version()))
-                        .build())
-                .orElseGet(() -> changes.get().importCommand(state, request));
+        var schema = known.schema(request.version().getId());
+        if (schema.isEmpty() || version.has("schema")) {
+            return changes.get().importCommand(state, request);
+        }
+        var add = AddVersion.newBuilder().setSchema(schema.get()).setVersion(request.version());
+        return in(request.subject()).setAdd(add).build();
     }
 
     private static void addSettings(RegistryMachine machine, JsonNode settings, List<Finding> unread) {
@@ -104,13 +103,11 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
             try {
                 RegistryCommand.Builder command = in(subject.isEmpty() ? subject : RegistryCall.validSubject(subject));
                 if (key.equals("mode")) {
-                    command.setMode(SetMode.newBuilder()
-                            .setMode(SettingRoutes.validMode(value.asText()))
-                            .setForce(true));
+                    String mode = SettingRoutes.validMode(value.asText());
+                    command.setMode(SetMode.newBuilder().setMode(mode).setForce(true));
                 } else if (SettingRoutes.NAMES.contains(key)) {
-                    command.setConfig(SetConfig.newBuilder()
-                            .putAllValues(SettingRoutes.values(
-                                    JsonNodeFactory.instance.objectNode().set(key, value))));
+                    JsonNode one = JsonNodeFactory.instance.objectNode().set(key, value);
+                    command.setConfig(SetConfig.newBuilder().putAllValues(SettingRoutes.values(one)));
                 } else if (value.asText().equals("false")) {
                     return;
                 }

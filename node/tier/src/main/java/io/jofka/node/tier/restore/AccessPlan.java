@@ -2,6 +2,7 @@ package io.jofka.node.tier.restore;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclOperation;
@@ -16,6 +17,7 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.BackupContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
@@ -27,12 +29,12 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
     /** Changes nothing, and throws a problem for whatever would stop the restore. */
     static AccessPlan of(RestoreInput input, List<String> notes) {
         RestoreRequest request = input.request();
-        AccessPlan missing =
-                missing(input.savedImage().access(), input.ownImage().access());
+        AccessTables saved = input.savedImage().access();
+        AccessPlan missing = missing(saved, input.ownImage().access());
         if (!request.hasAccess()) {
             if (request.isForAllTopics() && !request.isCopy() && input.backup().getAccessItems() > 0) {
-                AccessPlan all = missing(input.savedImage().access(), AccessTables.EMPTY);
-                notes.add("The backup also has " + all.summary() + ". To restore them, add --access.");
+                notes.add("The backup also has "
+                        + missing(saved, AccessTables.EMPTY).summary() + ". To restore them, add --access.");
             }
             return new AccessPlan(List.of(), List.of(), List.of());
         } else if (input.backup().getLacksAccess()) {
@@ -51,22 +53,19 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
     }
 
     private static AccessPlan missing(AccessTables saved, AccessTables own) {
-        return new AccessPlan(
-                saved.users().names().stream()
-                        .filter(user -> !own.users().names().contains(user))
-                        .map(user -> new UserChange(
-                                user,
-                                List.copyOf(saved.users().credentials(user).values()),
-                                List.of()))
-                        .toList(),
-                AclPlan.of(saved.acls(), own.acls(), _ -> false).acls(AclPlan.Step.values()),
-                saved.quotas().entities().stream()
-                        .filter(entity -> !own.quotas().entities().contains(entity))
-                        .map(entity -> new QuotaChange(
-                                entity,
-                                new TreeMap<>(
-                                        Maps.transformValues(saved.quotas().of(entity), OptionalDouble::of))))
-                        .toList());
+        List<UserChange> users = new ArrayList<>();
+        for (String user : Sets.difference(saved.users().names(), own.users().names())) {
+            var credentials = saved.users().credentials(user).values();
+            users.add(new UserChange(user, List.copyOf(credentials), List.of()));
+        }
+        List<QuotaChange> quotas = new ArrayList<>();
+        for (var entity :
+                Sets.difference(saved.quotas().entities(), own.quotas().entities())) {
+            var rates = Maps.transformValues(saved.quotas().of(entity), OptionalDouble::of);
+            quotas.add(new QuotaChange(entity, new TreeMap<>(rates)));
+        }
+        AclPlan acls = AclPlan.of(saved.acls(), own.acls(), _ -> false);
+        return new AccessPlan(users, acls.acls(AclPlan.Step.values()), quotas);
     }
 
     private String summary() {
@@ -77,14 +76,13 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
     /** ACLs come last, since they may take rights from the caller. */
     void apply(Platform platform) {
         AccessAdmin admin = platform.metadata().access();
+        var logins = platform.security().users();
+        var timeoutMs = BackupContext.TIMEOUT_MS;
         Lists.partition(users, ITEMS_AT_ONCE)
-                .forEach(some -> RestoreInput.requireAccepted(
-                        "Users", platform.security().users().alter(some, BackupContext.TIMEOUT_MS)));
+                .forEach(some -> RestoreInput.requireAccepted("Users", logins.alter(some, timeoutMs)));
         Lists.partition(quotas, ITEMS_AT_ONCE)
-                .forEach(some -> RestoreInput.requireAccepted(
-                        "Quotas", admin.alterQuotas(some, false, BackupContext.TIMEOUT_MS)));
+                .forEach(some -> RestoreInput.requireAccepted("Quotas", admin.alterQuotas(some, false, timeoutMs)));
         Lists.partition(acls, ITEMS_AT_ONCE)
-                .forEach(
-                        some -> RestoreInput.requireAccepted("ACLs", admin.createAcls(some, BackupContext.TIMEOUT_MS)));
+                .forEach(some -> RestoreInput.requireAccepted("ACLs", admin.createAcls(some, timeoutMs)));
     }
 }

@@ -8,6 +8,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.copy.OffsetPlan;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.rest.GroupCalls;
@@ -31,6 +32,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets and settings that a restore gives to a group.
@@ -59,71 +61,61 @@ record GroupPlan(
         List<GroupPlan> groups = new ArrayList<>();
         Position.byName(selected, topics).forEach((savedName, positions) -> {
             String name = request.prefix() + savedName;
-            CallerAccess.current().require(AclOperation.READ, ResourceType.GROUP, name);
+            CallerAccess caller = CallerAccess.current();
+            caller.require(AclOperation.READ, ResourceType.GROUP, name);
             if (queues.contains(name)) {
                 throw BackupContext.rejection(
                         "Group " + name + " has the name of a queue. Delete that, or add --no-groups.");
             }
-            OffsetPlan plan = compare(input, name, positions, Optional.ofNullable(own.get(name)));
+            OffsetPlan plan = compare(input, name, positions, own.get(name));
             if (plan.has("group-has-members")) {
                 throw BackupContext.rejection("Group " + name + " has members, so its offsets cannot be set. Stop them"
                         + (request.restoresTopics() ? ", or add --no-groups." : ", and repeat the restore."));
             }
-            Set<TopicPartition> written = plan.commits().stream()
-                    .map(GroupRequest.NewOffset::partition)
-                    .collect(Collectors.toSet());
+            var written = plan.commits().stream().map(NewOffset::partition).collect(Collectors.toSet());
             List<Position> changed = positions.stream()
                     .filter(one -> written.contains(one.partition()))
                     .toList();
-            changed.forEach(one -> CallerAccess.current()
-                    .require(AclOperation.READ, ResourceType.TOPIC, one.topic().name()));
+            changed.forEach(one -> caller.require(
+                    AclOperation.READ, ResourceType.TOPIC, one.topic().name()));
             RestoreChecks.requireMetadataFits(
                     changed.stream().map(Position::saved).toList(),
                     input.configs().startNumber(StartKeys.OFFSET_METADATA));
             List<TopicPartition> restarted = own.containsKey(name) && !request.restoresTopics()
                     ? restarted(input, name, positions, plan.obsolete(), notes)
                     : List.of();
-            groups.add(new GroupPlan(
-                    name,
-                    positions,
-                    changed,
-                    restarted,
-                    request.isCluster() ? Map.of() : configs(input, savedName, name, notes)));
+            Map<String, String> configs = request.isCluster() ? Map.of() : configs(input, savedName, name, notes);
+            groups.add(new GroupPlan(name, positions, changed, restarted, configs));
         });
         return List.copyOf(groups);
     }
 
     /** A consumer that came too early to a restored topic may have skipped records, so only its offsets in other topics are its own. */
     private static OffsetPlan compare(
-            RestoreInput input, String group, List<Position> saved, Optional<GroupResponse.Listed> listed) {
-        var offsets = Maps.uniqueIndex(
-                listed.isEmpty()
-                        ? List.<GroupResponse.CommittedOffset>of()
-                        : new GroupCalls(input.cluster().groups())
-                                .ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
-                                .positions(),
-                one -> one.offset().partition());
+            RestoreInput input, String group, List<Position> saved, GroupResponse.@Nullable Listed listed) {
+        var fetch = new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty());
+        GroupCalls calls = new GroupCalls(input.cluster().groups());
+        List<GroupResponse.CommittedOffset> committed =
+                listed == null ? List.of() : calls.ask(fetch).positions();
+        var offsets = Maps.uniqueIndex(committed, one -> one.offset().partition());
         Set<TopicPartition> own = new HashSet<>(input.request().restoresTopics() ? offsets.keySet() : Set.of());
         saved.stream().filter(one -> one.topic().isWritten()).forEach(one -> own.remove(one.partition()));
         // the offsets to commit are known only when the topics have their records
-        List<OffsetPlan.Wanted> wanted = saved.stream()
+        var wanted = saved.stream()
                 .map(one -> new OffsetPlan.Wanted(
-                        new GroupRequest.NewOffset(one.partition(), -1, OptionalInt.empty(), ""),
-                        0,
-                        true,
-                        one.topic().name()))
-                .toList();
-        boolean hasMembers =
-                listed.filter(one -> one.state() != GroupState.EMPTY).isPresent();
-        return OffsetPlan.of(
-                OffsetPlan.Policy.REPLACE, wanted, new OffsetPlan.Local(group, offsets, own, hasMembers), 0);
+                        at(one.partition(), -1, ""), 0, true, one.topic().name()));
+        var local = new OffsetPlan.Local(group, offsets, own, listed != null && listed.state() != GroupState.EMPTY);
+        return OffsetPlan.of(OffsetPlan.Policy.REPLACE, wanted.toList(), local, 0);
+    }
+
+    private static NewOffset at(TopicPartition partition, long offset, String metadata) {
+        return new NewOffset(partition, offset, OptionalInt.empty(), metadata);
     }
 
     /** A consumer commits only where it has read, so its later offsets in other partitions would skip what it is meant to repeat. */
     private static List<TopicPartition> restarted(
             RestoreInput input, String group, List<Position> saved, List<TopicPartition> later, List<String> notes) {
         for (Position one : saved) {
-
             long start = new ExistingLog(input.cluster(), one.partition()).start();
             if (OffsetGaps.used(input.ownImage(), one.partition(), one.offset(), start) > 0) {
                 notes.add("Group " + group + " continues at offset " + start + " of "
@@ -164,23 +156,11 @@ record GroupPlan(
 
     /** Call it when the topics have their records. */
     void apply(RestoreInput input) {
-        input.cluster()
-                .commit(
-                        name,
-                        changed.stream()
-                                .map(one -> new GroupRequest.NewOffset(
-                                        one.partition(),
-                                        offset(input, one),
-                                        OptionalInt.empty(),
-                                        one.saved().getMetadata()))
-                                .toList());
-        input.cluster()
-                .commit(
-                        name,
-                        restarted.stream()
-                                .map(one -> new GroupRequest.NewOffset(
-                                        one, new ExistingLog(input.cluster(), one).start(), OptionalInt.empty(), ""))
-                                .toList());
+        var moved = changed.stream()
+                .map(one -> at(one.partition(), offset(input, one), one.saved().getMetadata()));
+        input.cluster().commit(name, moved.toList());
+        var starts = restarted.stream().map(one -> at(one, new ExistingLog(input.cluster(), one).start(), ""));
+        input.cluster().commit(name, starts.toList());
         input.configure(TopicAdmin.Resource.GROUP, name, configs, false);
     }
 
@@ -188,22 +168,19 @@ record GroupPlan(
     private static long offset(RestoreInput input, Position position) {
         long offset = position.offset();
         SavedLog saved = position.log();
+        TopicPartition partition = position.partition();
         if (input.request().isCluster() && !position.saved().getHadMembers()) {
             // a program that only stores its offsets here may compare them with its own, as a drill does
             return offset;
         } else if (position.topic().isWritten()) {
             // markers and aborted records may follow it; tiered objects are not fetched to find that out
             boolean mayBeAtEnd = input.source().pieces(saved).stream()
-                    .noneMatch(
-                            piece -> piece.object() == null ? piece.baseOffset() > offset : piece.endOffset() > offset);
-            return mayBeAtEnd
-                            && !new ExistingLog(input.cluster(), position.partition())
-                                    .hasRecords(offset, saved.getEndOffset())
-                    ? position.topic().nextOffset(saved)
-                    : offset;
+                    .allMatch(piece -> (piece.object() == null ? piece.baseOffset() : piece.endOffset()) <= offset);
+            boolean isAtEnd =
+                    mayBeAtEnd && !new ExistingLog(input.cluster(), partition).hasRecords(offset, saved.getEndOffset());
+            return isAtEnd ? position.topic().nextOffset(saved) : offset;
         }
-        ExistingLog log = new ExistingLog(input.cluster(), position.partition());
-        return Math.clamp(
-                OffsetGaps.shift(input.ownImage(), position.partition(), offset, 1) - 1, log.start(), log.end());
+        ExistingLog log = new ExistingLog(input.cluster(), partition);
+        return Math.clamp(OffsetGaps.shift(input.ownImage(), partition, offset, 1) - 1, log.start(), log.end());
     }
 }

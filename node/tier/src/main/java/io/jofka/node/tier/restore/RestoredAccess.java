@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import com.google.common.collect.Sets;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclPlan.Step;
@@ -23,9 +24,9 @@ import java.util.stream.Stream;
 record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, String caller) {
     /** Revoked passwords and the ACLs that deny go before the settings, so that no step grants too much. */
     List<List<MetadataRecord>> stepsWithSettings(List<MetadataRecord> settings) {
-        List<String> users = differingUsers().filter(this::isReplaced).toList();
         AclPlan plan = plan(this::isDeleted);
         List<List<MetadataRecord>> units = new ArrayList<>();
+        var users = differingUsers().filter(this::isReplaced);
         users.forEach(user -> units.add(own.users().credentials(user).keySet().stream()
                 .<MetadataRecord>map(mechanism -> new MetadataRecord.RemoveUserCredential(user, mechanism))
                 .toList()));
@@ -77,10 +78,8 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
         if (lost.users().credentials(user).isEmpty()) {
             return addedNote("User " + user, replaced);
         }
-        return "User " + user
-                + (replaced
-                        ? " gets the password that it had in the lost cluster."
-                        : " keeps the password that it has in this cluster.");
+        String lostPassword = " gets the password that it had in the lost cluster.";
+return "User " + user + (replaced ? lostPassword : " keeps the password that it has in this cluster.");
     }
 
     private static String addedNote(String subject, boolean deleted) {
@@ -88,11 +87,9 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
     }
 
     private Stream<String> differingUsers() {
-        var names = new TreeSet<>(lost.users().names());
-        names.addAll(own.users().names());
-        return names.stream()
-                .filter(user ->
-                        !own.users().credentials(user).equals(lost.users().credentials(user)));
+        var names = new TreeSet<>(Sets.union(lost.users().names(), own.users().names()));
+        names.removeIf(user -> own.users().credentials(user).equals(lost.users().credentials(user)));
+        return names.stream();
     }
 
     private boolean isReplaced(String user) {

@@ -22,22 +22,23 @@ import java.util.List;
 record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
     /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
     static SchemaPlan of(RestoreInput input, List<TopicPlan> topics, List<String> notes) {
+        RestoreRequest request = input.request();
         FeatureTable saved = input.savedImage().table(FeatureTable.SCHEMAS);
-        if (input.request().isCluster()) {
+        if (request.isCluster()) {
             // the registry comes with the settings
             RegistryState registry = new RegistryState(saved);
-            return new SchemaPlan(
-                    List.of(),
-                    registry.subjects("").mapToInt(registry::versionCount).sum());
-        } else if (!input.request().restoresTopics()
-                || !input.request().hasSchemas()
+            int versions =
+                    registry.subjects("").mapToInt(registry::versionCount).sum();
+            return new SchemaPlan(List.of(), versions);
+        } else if (!request.restoresTopics()
+                || !request.hasSchemas()
                 || saved.rows().isEmpty()) {
             return new SchemaPlan(List.of(), 0);
         }
         RestoredSubjects subjects = new RestoredSubjects(saved, _ -> true);
         topics.forEach(topic -> subjects.addTopic(topic.saved().name(), topic.name(), topic.configs()));
         FeatureTable own = input.cluster().latestImage().table(FeatureTable.SCHEMAS);
-        boolean all = input.request().isForAllTopics() && !input.request().isCopy();
+        boolean all = request.isForAllTopics() && !request.isCopy();
         SchemaCopy.Plan plan = withoutConflict(subjects.plan(own, new SchemaUses(saved), all));
         if (!subjects.isWithin(plan.result())) {
             plan = withoutConflict(subjects.plan(own, uses(input, topics), all));
@@ -45,10 +46,10 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
         if (!plan.changes().isEmpty()) {
             CallerAccess.current().require(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER.name());
             var changed = plan.changes().stream().map(change -> change.command().getSubject());
-            notes.add((input.request().isDryRun() ? "Would add " : "Added ")
-                    + BackupChooser.count(plan.added().size(), "schema version") + " of "
-                    + BackupChooser.count(
-                            changed.filter(name -> !name.isEmpty()).distinct().count(), "subject") + ".");
+            long count = changed.filter(name -> !name.isEmpty()).distinct().count();
+            String versions = BackupChooser.count(plan.added().size(), "schema version");
+            String verb = request.isDryRun() ? "Would add " : "Added ";
+            notes.add(verb + versions + " of " + BackupChooser.count(count, "subject") + ".");
         }
         var steps = plan.changes().stream()
                 .map(change -> List.<MetadataRecord>of(
@@ -66,14 +67,10 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
     /** Dead letters and copies name the schemas of other topics. Damage is reported elsewhere. */
     private static SchemaUses uses(RestoreInput input, List<TopicPlan> topics) {
         SchemaUses uses = new SchemaUses(input.savedImage().table(FeatureTable.SCHEMAS));
+        var logs = topics.stream().flatMap(topic -> topic.logs().stream());
+        var pieces = logs.flatMap(log -> input.source().pieces(log).stream()).toList();
         var _ = input.cluster()
-                .inParallel(
-                        RestoreRun.THREADS,
-                        topics.stream()
-                                .flatMap(topic -> topic.logs().stream())
-                                .flatMap(log -> input.source().pieces(log).stream())
-                                .toList(),
-                        piece -> input.source().read(piece, uses::add));
+                .inParallel(RestoreRun.THREADS, pieces, piece -> input.source().read(piece, uses::add));
         return uses;
     }
 }
