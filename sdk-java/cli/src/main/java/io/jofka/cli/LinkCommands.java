@@ -262,7 +262,8 @@ final class LinkCommands {
                             description = "The REST address of the source, or a profile with a login for it.")
                     String from)
             throws IOException {
-        new LostRecords(main, links().get(name)).save(from, directory); }
+        new LostRecords(main, links().get(name)).save(from, directory);
+    }
 
     @Command(description = "Delete a link whose topics are promoted or deleted.")
     void delete(@Parameters(paramLabel = "NAME") String name) {

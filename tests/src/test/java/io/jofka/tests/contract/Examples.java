@@ -137,7 +137,8 @@ final class Examples {
                 "",
                 "{'moves':[{'topic':'moved','partition':0,'replicas':[" + nodes + "]}],'throttleBytesPerSecond':1024}");
         if (nodes > 1) {
-            String cluster = send("listV3Clusters", "", "").at("/data/0/cluster_id").asText();
+            String cluster =
+                    send("listV3Clusters", "", "").at("/data/0/cluster_id").asText();
             send("getV3Reassignment", "topic=moved cluster=" + cluster, "");
             send("cancelReassignment", "topic=moved", "");
             election();

@@ -1,6 +1,5 @@
 package io.jofka.tests.links;
 
-import org.apache.kafka.clients.producer.KafkaProducer;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,20 +99,27 @@ class StandbyIT {
         String follow = "link create trip --topics trip-* --purpose standby --adopt";
 
         Path lost = scratch.resolve("lost");
- String save = "link save trip " + lost + " --from " + main.node.rest();
+        String save = "link save trip " + lost + " --from " + main.node.rest();
         try (KafkaProducer<String, String> producer = main.site.transactional("trip")) {
             producer.beginTransaction();
             Site.send(producer, "trip-in", "undecided");
             assertThat(standby.cli(save).failed(1), containsString("open transaction: trip-in-0"));
             producer.abortTransaction();
         }
-        Await.until(Site.DEADLINE, "the transaction has ended", () -> !standby.cli("link status trip").ok().contains("open transaction"));
+        Await.until(
+                Site.DEADLINE,
+                "the transaction has ended",
+                () -> !standby.cli("link status trip").ok().contains("open transaction"));
         assertThat(standby.cli(save).ok(), containsString("Not saved: trip-stays"));
-        assertThat(main.cli(follow + " --discard").ok(), containsString("copy them again: trip-in, trip-late, trip-out"));
+        assertThat(
+                main.cli(follow + " --discard").ok(), containsString("copy them again: trip-in, trip-late, trip-out"));
         main.cli("link promote trip --within 3m").ok();
         assertThat(main.cli(follow + " --discard").failed(1), containsString("has taken over"));
         standby.cli(follow).ok();
-        Await.until(Site.DEADLINE, "the old link ends", () -> main.node.api().get("/links/trip").status() == 404);
+        Await.until(
+                Site.DEADLINE,
+                "the old link ends",
+                () -> main.node.api().get("/links/trip").status() == 404);
         assertThat(main.cli(follow + " --discard").failed(1), containsString("copies at the source"));
 
         assertThat(offset(main, "trip", "trip-in"), is(3L));
@@ -123,7 +130,6 @@ class StandbyIT {
         }
         assertThat(standby.site.read("trip-out"), contains("0=a", "1=b", "2=c", "3=after", "4=lost"));
         assertThat(standby.site.read("trip-late"), contains("0=new", "1=never copied"));
-        
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.jofka.tests.proxy;
 
-import static io.jofka.tests.proxy.ProxyClient.json;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -93,7 +92,10 @@ class ProxyReadsIT {
         while (!open.isEmpty()) {
             String next = open.remove();
             if (next.matches(".*/\\d+/reassignment")) {
-                assertThat("programs poll it until the move has ended", proxy.get(next).status(), is(404));
+                assertThat(
+                        "programs poll it until the move has ended",
+                        proxy.get(next).status(),
+                        is(404));
                 continue;
             }
             JsonNode body = proxy.get(next).orFail().json();

@@ -86,7 +86,7 @@ public final class SourceFetcher implements AutoCloseable {
         this.clusterId = clusterId;
         this.clock = clock;
         Node bootstrap = settings.bootstrap();
-servers.add(new Node(-1, bootstrap.host(), bootstrap.port()));
+        servers.add(new Node(-1, bootstrap.host(), bootstrap.port()));
     }
 
     /** Must be called when the set of partitions changes, since a topic that is no longer copied may return with another id. */
@@ -185,9 +185,9 @@ servers.add(new Node(-1, bootstrap.host(), bootstrap.port()));
         Map<TopicPartition, ListOffsetsPartition> partitions = new HashMap<>();
         for (Asked one : asked) {
             SourcePartition source = one.request().source();
-var start = new ListOffsetsPartition().setPartitionIndex(source.number());
-start.setCurrentLeaderEpoch(one.leader().epoch().orElse(-1));
-partitions.put(source.toKafka(), start.setTimestamp(ListOffsetsRequest.EARLIEST_TIMESTAMP));
+            var start = new ListOffsetsPartition().setPartitionIndex(source.number());
+            start.setCurrentLeaderEpoch(one.leader().epoch().orElse(-1));
+            partitions.put(source.toKafka(), start.setTimestamp(ListOffsetsRequest.EARLIEST_TIMESTAMP));
         }
         return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
                 .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(partitions));

@@ -37,13 +37,16 @@ public record LinkService(LinkContext context) {
         Report found = NodeReports.collect(context).of(name);
         LinkViews views = new LinkViews(context, link);
         try {
-            SourceView source = SourceView.ask(context, link);
+            // the way back may delete any topic that both sites have
+            boolean seesAll = link.getIsStandby() && link.getIsFinished();
+            SourceView source = SourceView.ask(
+                    context,
+                    seesAll ? link.toBuilder().addTopics("*").clearExclude().build() : link);
             return views.current(source, source.plan(), found);
         } catch (SourceException e) {
-            if (found.errors().stream().noneMatch(error -> error.endsWith(String.valueOf(e.getMessage())))) {
-                found.add("copy-failed", "", "Node " + context.platform().nodeId() + ": " + e.getMessage());
-            }
-            return views.stored(found);
+            found.findings().removeIf(known -> known.text().endsWith(String.valueOf(e.getMessage())));
+            return views.stored(
+                    found.add("source-unavailable", "" + context.platform().nodeId(), String.valueOf(e.getMessage())));
         }
     }
 
@@ -70,6 +73,9 @@ public record LinkService(LinkContext context) {
         TopicSync topics = new TopicSync(context, link, source);
         List<String> replaced = replacedBy(link, context.image());
         SourceView.Plan plan = source.plan(replaced);
+        if (discards) {
+            requireOlderThanSource(link, replaced, source);
+        }
         LinkViews views = new LinkViews(context, link);
         Report report = views.notes(admin, plan.planned());
         report.change("Delete these links, which have no copies left: %s.", replaced);
@@ -97,6 +103,22 @@ public record LinkService(LinkContext context) {
             report.add(topics.discardDiverged()).add(syncNow(topics));
         }
         return views.current(source, source.plan(), report);
+    }
+
+    /** The wrong site, or a repeated command, must not discard the newest records. */
+    private void requireOlderThanSource(LinkRow link, List<String> replaced, SourceView source) {
+        LinkTable.check(
+                source.copies().isEmpty(),
+                "Nothing was discarded. These topics are copies at the source: " + Sentences.list(source.copies())
+                        + ".");
+        for (String name : replaced) {
+            LinkTable.check(
+                    !LinkTable.require(context.image(), name)
+                            .getSourceClusterId()
+                            .equals(link.getSourceClusterId()),
+                    "Nothing was discarded. This cluster has taken over from that source with link '" + name
+                            + "', so its records are the newer ones. If the source has taken over since, delete that link first.");
+        }
     }
 
     /** A link that adopts topics takes the place of those without copies that have its name or its topics. */

@@ -3,6 +3,7 @@ package io.jofka.node.links.sync;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -152,7 +153,16 @@ public final class LinkSync implements AutoCloseable {
         promotedWrites = 0;
         promoted.forEach((topic, row) ->
                 promotedWrites += source.writtenSince(topic, row).orElse(0L));
-        if (link.getPaused()) {
+        Set<String> atSource =
+                Sets.intersection(promoted.keySet(), source.topics().keySet());
+        if (link.getIsStandby()
+                && link.getIsFinished()
+                && !atSource.isEmpty()
+                && source.copies().containsAll(atSource)) {
+            // the source follows this cluster, so there is nothing left to watch
+            new LinkService(context).delete(name);
+            return report;
+        } else if (link.getPaused()) {
             return report;
         }
         observe(copies, source, local);

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,13 +98,25 @@ record LinkViews(LinkContext context, LinkRow link) {
                         source.topics().keySet().stream().noneMatch(name -> Wildcards.matches(List.of(pattern), name)));
         var onlyHere = image.topics().stream()
                 .map(TopicImage::name)
-                .filter(name -> link.getAdopt() && SourceView.selects(link, name) && !topics.containsKey(name));
-        Report report = new Report().add("source-without-leader", silent).add("no-match", unmatched);
+                .filter(name -> (link.getAdopt() || link.getIsStandby())
+                        && SourceView.selects(link, name)
+                        && !topics.containsKey(name));
+        var open = Maps.filterEntries(
+                        source.stable(), one -> one.getValue() < source.ends().getOrDefault(one.getKey(), 0L))
+                .keySet()
+                .stream()
+                .filter(one -> Optional.ofNullable(topics.get(one.topic()))
+                        .map(LinkedTopic::sourceOnly)
+                        .isPresent());
+        Report report = new Report()
+                .add("source-without-leader", silent)
+                .add("source-open-transaction", open)
+                .add("no-match", unmatched);
         return info(topics.values(), report.add("topics-only-here", onlyHere).add(found));
     }
 
     /** With what only the source has. */
-    private static LinkedTopic promoted(LinkedTopic topic, LinkedTopicRow row, SourceView source) {
+    private LinkedTopic promoted(LinkedTopic topic, LinkedTopicRow row, SourceView source) {
         SourceTopic there = source.topics().get(topic.name());
         if (there == null) {
             return topic;
@@ -125,14 +138,14 @@ record LinkViews(LinkContext context, LinkRow link) {
         return new LinkedTopic(topic.name(), topic.state(), topic.partitions(), lag, null, text, ranges);
     }
 
-    /** Such as 0:17-29,1:20-25, without what the source has deleted; null if there are none. */
-    private static @Nullable String ranges(SourceTopic topic, SortedMap<Integer, Long> from, SourceView source) {
+    /** Such as 0:17-29,1:20-25, without what the source has deleted. Null if there are none, or if this cluster lacks the topic, which then stays there. */
+    private @Nullable String ranges(SourceTopic topic, SortedMap<Integer, Long> from, SourceView source) {
         List<String> ranges = new ArrayList<>();
         for (SourcePartition one : topic.partitions()) {
             long end = source.ends().getOrDefault(one, 0L);
             long first = Math.max(
                     from.getOrDefault(one.number(), end), source.starts().getOrDefault(one, 0L));
-            if (first < end) {
+            if (first < end && context.image().topic(topic.name()).isPresent()) {
                 ranges.add(one.number() + ":" + first + "-" + (end - 1));
             }
         }

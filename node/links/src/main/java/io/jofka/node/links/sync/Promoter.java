@@ -51,7 +51,8 @@ public final class Promoter {
     private static final long GRACE_MS = 60_000;
 
     private static final long CATCH_UP_MS = 5_000;
-    private static final String REHEARSAL = "It is writable, and is not copied until it is reset.";
+    private static final String REHEARSAL =
+            "Until it is reset, it is not copied, and the groups that ran in the rehearsal keep their own offsets.";
 
     private final LinkContext context;
     private final LinkRow link;

@@ -36,6 +36,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
  * @param askedMs a wall time before the ends were read
  * @param ends the high watermarks of the partitions that have answered
  * @param starts their start offsets; empty before the first promotion
+ * @param stable their last stable offsets; also empty before it
  * @param copies the topics that are copies at the source, as they are on the way back
  */
 record SourceView(
@@ -45,6 +46,7 @@ record SourceView(
         SortedMap<String, SourceTopic> topics,
         Map<SourcePartition, Long> ends,
         Map<SourcePartition, Long> starts,
+        Map<SourcePartition, Long> stable,
         Set<String> copies) {
     /**
      * @param created the topics that do not exist here
@@ -70,11 +72,12 @@ record SourceView(
         var ends = source.list(partitions, OffsetSpec.latest(), false);
         boolean hasPromoted = LinkRows.hasPromoted(context.image(), link.getName());
         var starts = source.list(hasPromoted ? partitions : List.of(), OffsetSpec.earliest(), false);
+        var stable = source.ends(hasPromoted ? topics.values() : List.of(), true);
         var ofCopies = Maps.filterValues(
                 ends, end -> CopyEpochs.isCopy(end.leaderEpoch().orElse(0)));
         Set<String> copies =
                 ofCopies.keySet().stream().map(SourcePartition::topic).collect(Collectors.toSet());
-        return new SourceView(context, link, askedMs, topics, offsets(ends), offsets(starts), copies);
+        return new SourceView(context, link, askedMs, topics, offsets(ends), offsets(starts), stable, copies);
     }
 
     private static Map<SourcePartition, Long> offsets(Map<SourcePartition, ListOffsetsResultInfo> found) {
@@ -203,7 +206,8 @@ record SourceView(
             return Optional.of(
                     "Only the source has its records, from the first offset. The topic here is another one.");
         } else if (link.getIsFinished()) {
-            return Optional.of("The source has got it since the link has finished. Resume the link to have it copied.");
+            return Optional.of(
+                    "Only the source has it. The link has finished, and copies no topic until it is resumed.");
         } else if (count > topic.partitionCount()) {
             return Optional.of("It exists here with more partitions. Delete it here to have it copied.");
         } else if (local.isEmpty() || link.getAdopt()) {

@@ -1,6 +1,5 @@
 package io.jofka.node.proxy.v3;
 
-import java.util.Optional;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
 import io.jofka.node.access.AclOperation;
@@ -19,6 +18,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.server.Platform;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Topics, their partitions, replicas and reassignments. Thread-safe. */
@@ -95,7 +95,13 @@ record V3Topics(Platform platform) {
                 "KafkaReassignment",
                 _ -> reassignments(platform.images().current().topics().stream()));
         routes.list("listV3TopicReassignments", "KafkaReassignment", call -> reassignments(Stream.of(find(call))));
-        routes.get("getV3Reassignment", call -> Optional.of(named(call)).filter(partition -> partition.image().isMoving()).map(Named::reassignment).orElseThrow(V3Routes.notFound("reassignment of partition", call.address().get("partition"))));
+        routes.get(
+                "getV3Reassignment",
+                call -> Optional.of(named(call))
+                        .filter(partition -> partition.image().isMoving())
+                        .map(Named::reassignment)
+                        .orElseThrow(V3Routes.notFound(
+                                "reassignment of partition", call.address().get("partition"))));
     }
 
     private Stream<TopicImage> visible() {

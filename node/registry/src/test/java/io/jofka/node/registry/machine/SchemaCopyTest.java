@@ -122,7 +122,7 @@ class SchemaCopyTest {
     void everyPolicyConvergesAndKeepsAllIdsAndAMirrorEqualsItsSource() {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
-            Policy policy = Policy.values()[seed % 5];
+            Policy policy = List.of(Policy.values()).get(seed % 5);
             boolean changesHere = seed % 2 == 1;
             there = registry();
             here = registry();
