@@ -4,6 +4,7 @@ import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.KafkaBrokerKeys;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.metadata.config.StartKeys;
+import io.jofka.node.settings.KafkaAdvice;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.storage.StorageConfig;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class IneffectiveSettings {
             String name = meant.get();
             if (!isHonoured(name)) {
                 warnings.add(given + " has no effect"
-                        + KafkaBrokerKeys.advice(name).map(": "::concat).orElse(""));
+                        + KafkaAdvice.of(name).map(": "::concat).orElse(""));
             } else if (!read.contains(name) || !isSpellingOf(name, given)) {
                 warnings.add(given + " has no effect: set " + name + ", or the environment variable "
                         + SettingKeyCheck.environmentName(name) + ", to a value");

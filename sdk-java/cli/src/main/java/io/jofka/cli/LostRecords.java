@@ -3,6 +3,7 @@ package io.jofka.cli;
 import io.jofka.api.model.Finding;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkedTopic;
+import io.jofka.api.model.NodePage;
 import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.Profile;
 import io.jofka.sdk.http.HttpRequest;
@@ -55,8 +56,16 @@ record LostRecords(Main main, LinkInfo link) {
                 .with(isUrl ? Profile.NONE : Profile.read(from));
         Path parent = Files.createDirectories(
                 Objects.requireNonNull(directory.toAbsolutePath().getParent()));
-        Path partial = Files.createTempDirectory(parent, directory.getFileName() + ".partial-");
         try (Nodes source = Main.nodes(config.timeout(main.timeout()))) {
+            String id = source.call(HttpRequest.get("/api/v1/nodes?limit=1"))
+                    .as(NodePage.class)
+                    .clusterId();
+            if (!id.equals(link.sourceClusterId())) {
+                String message = "nothing was saved. " + from + " is cluster " + id + ", but the source is "
+                        + link.sourceClusterId() + ".";
+                throw new StoppedException(ExitCode.REFUSED, message, null);
+            }
+            Path partial = Files.createTempDirectory(parent, directory.getFileName() + ".partial-");
             for (LinkedTopic topic : lost) {
                 String path = "/api/v1/topics/" + topic.name() + "/records/file?type=json&raw=true&records="
                         + topic.sourceOnly();
@@ -64,7 +73,7 @@ record LostRecords(Main main, LinkInfo link) {
                     Files.copy(records, partial.resolve(topic.name() + ".jsonl"));
                 }
             }
+            Files.move(partial, directory);
         }
-        Files.move(partial, directory);
     }
 }

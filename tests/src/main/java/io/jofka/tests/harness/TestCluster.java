@@ -41,7 +41,6 @@ public final class TestCluster implements AutoCloseable {
 
     private TestCalendar calendar = new TestCalendar();
     private boolean isEmbedded;
-
     private final @Nullable Links links;
     /** Ports at which clients reach nodes that are behind relays. */
     private final Map<Integer, Front> fronts = new TreeMap<>();

@@ -7,7 +7,10 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -110,6 +113,10 @@ class StandbyIT {
                 Site.DEADLINE,
                 "the transaction has ended",
                 () -> !standby.cli("link status trip").ok().contains("open transaction"));
+        assertThat(
+                standby.cli("link save trip " + lost + " --from " + standby.node.rest())
+                        .failed(1),
+                containsString("but the source is"));
         assertThat(standby.cli(save).ok(), containsString("Not saved: trip-stays"));
         assertThat(
                 main.cli(follow + " --discard").ok(), containsString("copy them again: trip-in, trip-late, trip-out"));
@@ -161,6 +168,31 @@ class StandbyIT {
         standby.awaitCopied("done", "done-there");
         standby.site.produce("done-both", "writable");
         assertThat(standby.node.api().get("/topics/done-metrics").status(), is(404));
+    }
+
+    @Test
+    void aCopyRegistersNoSchemaAndAForgottenProducerBringsItsOwn() throws IOException {
+        link("avro", "--groups avro");
+        Files.writeString(
+                standby.connection("avro"), "\nschema.registry.url=" + main.node.rest(), StandardOpenOption.APPEND);
+        standby.cli("link update avro --registry true").ok();
+        byte[] post = "{\"value_schema\":\"\\\"int\\\"\",\"records\":[{\"value\":1}]}".getBytes(StandardCharsets.UTF_8);
+        Map<String, String> avro = Map.of("Content-Type", "application/vnd.kafka.avro.v2+json");
+        String versions = "//subjects/avro-out-value/versions";
+
+        assertThat(standby.node.api().post("//topics/avro-out", post, avro).text(), containsString("read-only copy"));
+        assertThat(standby.node.api().get(versions).status(), is(404));
+
+        Await.until(
+                Site.DEADLINE,
+                "the link has the registry",
+                () -> !standby.cli("link promote avro --dry-run").toString().contains("schema.registry.url"));
+        standby.cli("link promote avro --within 3m").ok();
+        main.node.api().post("//topics/avro-out", post, avro).orFail();
+        Await.until(
+                Site.DEADLINE,
+                "the schema is copied",
+                () -> standby.node.api().get(versions).status() == 200);
     }
 
     @Test

@@ -445,7 +445,8 @@ class ProxyProduceIT {
                 is(IntStream.range(9, 18).boxed().toList()));
         assertThat(
                 proxy.stored("split", "value"),
-                is(Stream.concat(values.stream(), values.stream())
+                is(Stream.of(values, values)
+                        .flatMap(List::stream)
                         .map(ProxyProduceIT::hex)
                         .toList()));
     }

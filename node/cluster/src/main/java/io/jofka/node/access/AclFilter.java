@@ -37,14 +37,6 @@ public record AclFilter(
         }
     }
 
-    /** Selects only this ACL. */
-    public static AclFilter of(AclRule acl) {
-        NameMatch match = acl.pattern() == PatternType.LITERAL ? NameMatch.LITERAL : NameMatch.PREFIXED;
-        Resource on = acl.resource();
-        return new AclFilter(
-                on.type(), on.name(), match, acl.principal(), acl.host(), acl.operation(), acl.permission());
-    }
-
     public boolean matches(AclRule acl) {
         return selects(resourceType, acl.resource().type())
                 && matchesName(acl.pattern(), acl.resource().name())
@@ -67,7 +59,7 @@ public record AclFilter(
         };
     }
 
-    static boolean matchesResource(PatternType pattern, String name, String resource) {
+    public static boolean matchesResource(PatternType pattern, String name, String resource) {
         return switch (pattern) {
             case LITERAL -> name.equals(resource) || name.equals(Resource.ANY_NAME);
             case PREFIXED -> resource.startsWith(name);

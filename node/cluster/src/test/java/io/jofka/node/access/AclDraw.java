@@ -5,7 +5,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** Random ACLs and requests over few names, so that they often match. */
-final class AclDraw {
+public final class AclDraw {
     static final List<String> PRINCIPALS = List.of("User:alice", "User:bob", "Group:staff", "User:root");
     static final List<String> HOSTS = List.of("10.0.0.1", "10.0.0.2");
 
@@ -14,11 +14,11 @@ final class AclDraw {
 
     private final Random random;
 
-    AclDraw(long seed) {
+    public AclDraw(long seed) {
         this.random = new Random(seed);
     }
 
-    AclRule acl() {
+    public AclRule acl() {
         PatternType pattern = oneOf(PatternType.values());
         boolean all = pattern == PatternType.LITERAL && random.nextInt(5) == 0;
         ResourceType type = type();
@@ -31,16 +31,16 @@ final class AclDraw {
                 random.nextInt(3) == 0 ? Permission.DENY : Permission.ALLOW);
     }
 
-    List<AclRule> acls(int most) {
+    public List<AclRule> acls(int most) {
         return Stream.generate(this::acl).limit(random.nextInt(most + 1)).toList();
     }
 
     /** Not all types, so that several ACLs meet. */
-    ResourceType type() {
+    public ResourceType type() {
         return random.nextInt(10) == 0 ? oneOf(ResourceType.values()) : ResourceType.TOPIC;
     }
 
-    String name() {
+    public String name() {
         StringBuilder name = new StringBuilder();
         do {
             name.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
@@ -48,15 +48,15 @@ final class AclDraw {
         return name.toString();
     }
 
-    String principal() {
+    public String principal() {
         return PRINCIPALS.get(random.nextInt(PRINCIPALS.size()));
     }
 
-    String host() {
+    public String host() {
         return HOSTS.get(random.nextInt(HOSTS.size()));
     }
 
-    AclOperation operation() {
+    public AclOperation operation() {
         AclOperation operation = oneOf(AclOperation.values());
         return operation == AclOperation.ALL || random.nextBoolean() ? AclOperation.DESCRIBE : operation;
     }

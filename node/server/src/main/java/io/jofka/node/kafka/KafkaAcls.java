@@ -2,11 +2,11 @@ package io.jofka.node.kafka;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
-import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.AddressRange;
 import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
+import io.jofka.node.security.AclPlan;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
-import io.jofka.node.access.AclPlan;
-import io.jofka.node.access.AclPlan.Step;
 import io.jofka.node.kafka.KafkaAcls;
+import io.jofka.node.security.AclPlan;
+import io.jofka.node.security.AclPlan.Step;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;

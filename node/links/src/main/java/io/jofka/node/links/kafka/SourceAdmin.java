@@ -1,8 +1,9 @@
 package io.jofka.node.links.kafka;
 
 import com.google.common.collect.Maps;
-import io.jofka.node.access.AclPlan;
 import io.jofka.node.kafka.KafkaAcls;
+import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.security.AclPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -105,22 +108,38 @@ public final class SourceAdmin implements AutoCloseable {
         return topics;
     }
 
-    /** The high watermarks, or the last stable offsets. Partitions that do not answer are missing. */
+    /** The high watermarks, or the last stable offsets. Here and below, partitions that do not answer are missing. */
     public Map<SourcePartition, Long> ends(Collection<SourceTopic> topics, boolean stable) {
-        return new HashMap<>(Maps.transformValues(
+        return Map.copyOf(Maps.transformValues(
                 list(partitions(topics), OffsetSpec.latest(), stable), ListOffsetsResultInfo::offset));
+    }
+
+    public Map<SourcePartition, Long> starts(Collection<SourceTopic> topics) {
+        return Map.copyOf(Maps.transformValues(
+                list(partitions(topics), OffsetSpec.earliest(), false), ListOffsetsResultInfo::offset));
+    }
+
+    /** The names of those that a link of the source keeps as copies. */
+    public Set<String> copies(Collection<SourceTopic> topics) {
+        var ends = list(partitions(topics), OffsetSpec.latest(), false);
+        ends.values().removeIf(end -> !CopyEpochs.isCopy(end.leaderEpoch().orElse(0)));
+        return ends.keySet().stream().map(SourcePartition::topic).collect(Collectors.toSet());
+    }
+
+    public LongSummaryStatistics maxTimestamps(Collection<SourcePartition> partitions) {
+        var found = list(partitions, OffsetSpec.maxTimestamp(), false).values().stream();
+        return found.mapToLong(ListOffsetsResultInfo::timestamp).summaryStatistics();
     }
 
     public static List<SourcePartition> partitions(Collection<SourceTopic> topics) {
         return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
     }
 
-    /** Partitions that do not answer are missing. */
-    public Map<SourcePartition, ListOffsetsResultInfo> list(
+    private Map<SourcePartition, ListOffsetsResultInfo> list(
             Collection<SourcePartition> partitions, OffsetSpec which, boolean stable) {
-        var asked = partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which));
-        var isolation = stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
-        var result = admin.listOffsets(asked, new ListOffsetsOptions(isolation));
+        ListOffsetsResult result = admin.listOffsets(
+                partitions.stream().collect(Collectors.toMap(SourcePartition::toKafka, _ -> which)),
+                new ListOffsetsOptions(stable ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
         Map<SourcePartition, ListOffsetsResultInfo> found = new HashMap<>();
         partitions.forEach(one -> find(result.partitionResult(one.toKafka())).ifPresent(info -> found.put(one, info)));
         return found;

@@ -2,7 +2,6 @@ package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
 import io.jofka.node.access.AclFilter;
-import io.jofka.node.access.AclPlan;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.proto.LinkRow;
@@ -14,6 +13,7 @@ import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AclPlan;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,9 +75,16 @@ final class AclSync {
         if (adds) {
             access.createAcls(acls, LinkTable.TIMEOUT_MS).join().outcomes().forEach(ProblemException::valueOrThrow);
         } else {
-            var deleted = access.deleteAcls(acls.stream().map(AclFilter::of).toList(), false, LinkTable.TIMEOUT_MS);
+            var deleted = access.deleteAcls(acls.stream().map(AclSync::filter).toList(), false, LinkTable.TIMEOUT_MS);
             deleted.join().outcomes().forEach(ProblemException::valueOrThrow);
             context.table().change((_, rows) -> acls.stream().map(key).forEach(rows::remove));
         }
+    }
+
+    private static AclFilter filter(AclRule acl) {
+        var match = AclFilter.NameMatch.valueOf(acl.pattern().name());
+        var on = acl.resource();
+        return new AclFilter(
+                on.type(), on.name(), match, acl.principal(), acl.host(), acl.operation(), acl.permission());
     }
 }

@@ -4,8 +4,8 @@ import io.jofka.api.model.Finding;
 import io.jofka.node.kafka.StartConfig;
 import io.jofka.node.links.kafka.SourceAdmin.BrokerSetting;
 import io.jofka.node.metadata.config.ConfigKey;
-import io.jofka.node.metadata.config.KafkaBrokerKeys;
 import io.jofka.node.server.Platform;
+import io.jofka.node.settings.KafkaAdvice;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ record BrokerComparison(Map<String, Local> here) {
     private Optional<Finding> compare(BrokerSetting one, Set<String> seen) {
         String name = one.name();
         String has = "The source has " + name + one.value().map("="::concat).orElse(" with a value that it hides");
-        String advice = KafkaBrokerKeys.advice(name).map(": "::concat).orElse("") + ".";
+        String advice = KafkaAdvice.of(name).map(": "::concat).orElse("") + ".";
         Local local = here.get(name);
         if (local == null) {
             boolean isSet = !one.isDefault() && !one.value().equals(Optional.of("false"));

@@ -33,7 +33,6 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.OffsetSpec;
 
 /** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
@@ -177,7 +176,8 @@ public final class LinkSync implements AutoCloseable {
         // a promotion may have finished the link meanwhile
         LinkRow now = LinkTable.require(context.image(), name);
         acls.filter(_ -> !now.getIsFinished()).ifPresent(read -> report.add(AclSync.run(context, now, read, false)));
-        if (now.getRegistry() && !now.getIsFinished()) {
+        // the records of a forgotten producer need their schemas, and the old cluster will not stay
+        if (now.getRegistry() && (!now.getIsFinished() || (!now.getIsStandby() && promotedWrites > 0))) {
             report.add(copySchemas(now, admin));
         }
         storeFindings(report.shortened());
@@ -234,8 +234,7 @@ public final class LinkSync implements AutoCloseable {
                 || !snapshot.heldByTransactions(groups.local()).isEmpty()) {
             return (_, _) -> false;
         }
-        var newest = groups.source().list(behind.keySet(), OffsetSpec.maxTimestamp(), false);
-        var times = newest.values().stream().mapToLong(one -> one.timestamp()).summaryStatistics();
+        var times = groups.source().maxTimestamps(behind.keySet());
         if (times.getCount() < Math.max(1, behind.size()) || times.getMin() < 0) {
             return (_, _) -> false;
         }

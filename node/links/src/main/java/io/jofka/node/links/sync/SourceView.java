@@ -1,6 +1,5 @@
 package io.jofka.node.links.sync;
 
-import com.google.common.collect.Maps;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
@@ -10,7 +9,6 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
@@ -25,10 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
  * The topics that a link selects or has copied, as the source has them now.
@@ -68,20 +63,12 @@ record SourceView(
         Set<String> known = LinkRows.topics(context.image(), link.getName()).keySet();
         long askedMs = context.wallMs();
         SortedMap<String, SourceTopic> topics = source.topics(name -> known.contains(name) || selects(link, name));
-        List<SourcePartition> partitions = SourceAdmin.partitions(topics.values());
-        var ends = source.list(partitions, OffsetSpec.latest(), false);
-        boolean hasPromoted = LinkRows.hasPromoted(context.image(), link.getName());
-        var starts = source.list(hasPromoted ? partitions : List.of(), OffsetSpec.earliest(), false);
-        var stable = source.ends(hasPromoted ? topics.values() : List.of(), true);
-        var ofCopies = Maps.filterValues(
-                ends, end -> CopyEpochs.isCopy(end.leaderEpoch().orElse(0)));
-        Set<String> copies =
-                ofCopies.keySet().stream().map(SourcePartition::topic).collect(Collectors.toSet());
-        return new SourceView(context, link, askedMs, topics, offsets(ends), offsets(starts), stable, copies);
-    }
-
-    private static Map<SourcePartition, Long> offsets(Map<SourcePartition, ListOffsetsResultInfo> found) {
-        return Map.copyOf(Maps.transformValues(found, ListOffsetsResultInfo::offset));
+        var ends = source.ends(topics.values(), false);
+        var watched = LinkRows.hasPromoted(context.image(), link.getName()) ? topics.values() : List.<SourceTopic>of();
+        // after the ends, which have grown by copying only if the topics are copies by now
+        Set<String> copies = source.copies(link.getAdopt() ? topics.values() : watched);
+        return new SourceView(
+                context, link, askedMs, topics, ends, source.starts(watched), source.ends(watched, true), copies);
     }
 
     /** Programs begin the names of their hidden topics with two underscores, so such a name needs a pattern that begins so. */

@@ -84,6 +84,6 @@ public record ProduceRequests(Platform platform, CompatibleProduce produce, Call
     }
 
     private SchemaResolver resolver(TopicTarget target) {
-        return new SchemaResolver(schemas, target.topic().name());
+        return new SchemaResolver(schemas, target.topic().name(), platform.images());
     }
 }

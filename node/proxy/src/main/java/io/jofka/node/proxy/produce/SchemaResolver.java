@@ -1,6 +1,9 @@
 package io.jofka.node.proxy.produce;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.proxy.exchange.ProxyError;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
@@ -17,7 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Finds or registers the schemas of one topic, with the rights of the caller. Blocks, and throws problems. Thread-safe. */
-record SchemaResolver(CallerSchemas schemas, String topic) {
+record SchemaResolver(CallerSchemas schemas, String topic, MetadataImages images) {
 
     /**
      * Returns a schema for each choice. Registers none until all are acceptable, so that an invalid request changes nothing.
@@ -42,6 +45,7 @@ record SchemaResolver(CallerSchemas schemas, String topic) {
                 }
             }
             if (!missing.isEmpty()) {
+                requireWritable(images.current());
                 resolved.forEach((part, schema) -> validate.accept(part, schema.parsed()));
                 missing.forEach((part, version) -> check(version, parsed -> validate.accept(part, parsed)));
                 missing.forEach((part, version) ->
@@ -51,6 +55,13 @@ record SchemaResolver(CallerSchemas schemas, String topic) {
         } catch (RegistryError rejection) {
             throw problem(rejection);
         }
+    }
+
+    /** A version that is registered for a copy would conflict with the next one of its source. */
+    private void requireWritable(ClusterImage image) {
+        image.topic(topic).flatMap(found -> LinkTables.copy(image, found)).ifPresent(row -> {
+            throw new ProblemException(Fault.POLICY_VIOLATION, LinkTables.readOnly(topic, row) + ".");
+        });
     }
 
     private record NewVersion(String subject, SchemaType type, String text) {}

@@ -30,6 +30,7 @@ public record V3Routes(Platform platform, NodeUrl url, ProxyRoutes routes) {
     }
 
     /** @param read throws its problems before it returns, since a long list is sent while it is written */
+    @SuppressWarnings("StreamToIterable") // it is read once, while it is written
     void list(String operationId, String kind, Function<ProxyCall, Stream<V3Resource>> read) {
         routes.add(operationId, call -> {
             // a missing login is reported before a wrong cluster

@@ -2,11 +2,11 @@ package io.jofka.node.tier.restore;
 
 import com.google.common.collect.Sets;
 import io.jofka.node.access.AccessTables;
-import io.jofka.node.access.AclPlan;
-import io.jofka.node.access.AclPlan.Step;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.security.AclPlan;
+import io.jofka.node.security.AclPlan.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -79,7 +79,7 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
             return addedNote("User " + user, replaced);
         }
         String lostPassword = " gets the password that it had in the lost cluster.";
-return "User " + user + (replaced ? lostPassword : " keeps the password that it has in this cluster.");
+        return "User " + user + (replaced ? lostPassword : " keeps the password that it has in this cluster.");
     }
 
     private static String addedNote(String subject, boolean deleted) {

@@ -1,7 +1,12 @@
-package io.jofka.node.access;
+package io.jofka.node.security;
 
 import com.google.common.collect.Sets;
 import io.jofka.api.model.Finding;
+import io.jofka.node.access.AclFilter;
+import io.jofka.node.access.AclIndex;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.Permission;
+import io.jofka.node.access.ResourceType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

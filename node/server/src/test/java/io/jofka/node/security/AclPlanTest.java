@@ -1,4 +1,4 @@
-package io.jofka.node.access;
+package io.jofka.node.security;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.anEmptyMap;
@@ -9,8 +9,15 @@ import static org.hamcrest.Matchers.is;
 
 import com.google.common.collect.Sets;
 import io.jofka.api.model.Finding;
-import io.jofka.node.access.AclPlan.Policy;
-import io.jofka.node.access.AclPlan.Source;
+import io.jofka.node.access.AccessRules;
+import io.jofka.node.access.AclDraw;
+import io.jofka.node.access.AclIndex;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.Resource;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.security.AclPlan.Policy;
+import io.jofka.node.security.AclPlan.Source;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
