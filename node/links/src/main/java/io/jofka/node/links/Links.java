@@ -2,7 +2,7 @@ package io.jofka.node.links;
 
 import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceOutcome.Rejected;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.Groups;
@@ -16,6 +16,7 @@ import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.rest.LinksResource;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.links.sync.LinkContext;
 import io.jofka.node.links.sync.LinkService;
 import io.jofka.node.links.sync.LinkSync;
@@ -131,33 +132,35 @@ public final class Links implements NodeFeature {
     }
 
     /** The leader of a copy rejects producers anyway, but cannot tell them why. */
-    private Optional<ProduceOutcome.Rejected> rejection(TopicPartition partition, ByteBuffer batches) {
+    private Optional<Rejected> rejection(TopicPartition partition, ByteBuffer batches) {
         if (running.isEmpty()) {
             return Optional.empty();
         }
         ClusterImage image = platform.images().current();
-        return image.topic(partition.topicId())
-                .flatMap(topic -> LinkTables.copy(image, topic)
-                        .map(row -> LinkRows.isPromoting(
-                                        image, row.getLink(), platform.clock().wallMs())
-                                ? new ProduceOutcome.Rejected(
-                                        Fault.LEADER_NOT_AVAILABLE, "Topic '" + topic.name() + "' is being promoted.")
-                                : new ProduceOutcome.Rejected(
-                                        Fault.POLICY_VIOLATION, LinkTables.readOnly(topic.name(), row) + ".")));
+        long nowMs = platform.clock().wallMs();
+        return copy(image, partition)
+                .map(copy -> LinkRows.isPromoting(image, copy.row().getLink(), nowMs)
+                        ? new Rejected(Fault.LEADER_NOT_AVAILABLE, "Topic '" + copy.name() + "' is being promoted.")
+                        : new Rejected(Fault.POLICY_VIOLATION, LinkTables.readOnly(copy.name(), copy.row()) + "."));
+    }
+
+    private static Optional<TopicCopy> copy(ClusterImage image, TopicPartition partition) {
+        var found = image.topic(partition.topicId());
+        return found.flatMap(topic -> LinkTables.copy(image, topic).map(row -> new TopicCopy(topic, row)));
     }
 
     private long compactionLimit(TopicPartition partition, long end) {
-        ClusterImage image = context.platform().images().current();
-        Optional<Long> settingsMs = image.topic(partition.topicId())
-                .flatMap(topic -> LinkTables.copy(image, topic)
-                        .map(row -> LinkRows.completeUntilMs(LinkRows.progress(image, row.getLink()), topic.name())));
-        if (settingsMs.isEmpty()) {
+        ClusterImage image = platform.images().current();
+        TopicCopy copy = copy(image, partition).orElse(null);
+        if (copy == null) {
             compactionLimits.remove(partition);
             return end;
         }
         long nowMs = platform.clock().wallMs();
-        CompactionLimit limit = compactionLimits.merge(
-                partition, new CompactionLimit(0, end, nowMs), (old, _) -> old.after(settingsMs.get(), end, nowMs));
+        long settingsMs =
+                LinkRows.completeUntilMs(LinkRows.progress(image, copy.row().getLink()), copy.name());
+        var limit = compactionLimits.getOrDefault(partition, new CompactionLimit(0, end, nowMs));
+        compactionLimits.put(partition, limit.after(settingsMs, end, nowMs));
         return Math.min(end, limit.offset());
     }
 

@@ -73,10 +73,9 @@ public final class LinkRows {
 
     /** The topics whose clients have moved to this cluster. Rehearsals and deleted topics do not count. */
     public static List<String> promoted(ClusterImage image, String link) {
-        return withPromoted(image, link).stream()
-                .filter(copy -> TopicCopy.isPromoted(copy.row()))
-                .map(TopicCopy::name)
-                .toList();
+        var all = withPromoted(image, link).stream();
+        return TopicCopy.names(
+                all.filter(copy -> TopicCopy.isPromoted(copy.row())).toList());
     }
 
     public static boolean hasPromoted(ClusterImage image, String link) {

@@ -68,10 +68,9 @@ record CopiedConfigs(Map<String, String> values, List<String> ignored) {
     /** The changes that give a topic the settings of its row. */
     static List<ConfigOp> changes(TopicCopy copy) {
         Map<String, String> wanted = copy.row().getConfigsMap();
+        Map<String, String> here = copy.topic().configs();
         return LinkTables.COPIED_KEYS.stream()
-                .sorted()
-                .filter(key ->
-                        !Objects.equals(wanted.get(key), copy.topic().configs().get(key)))
+                .filter(key -> !Objects.equals(wanted.get(key), here.get(key)))
                 .map(key -> wanted.containsKey(key)
                         ? new ConfigOp(ConfigOp.Kind.SET, key, wanted.getOrDefault(key, ""))
                         : new ConfigOp(ConfigOp.Kind.DELETE, key, ""))

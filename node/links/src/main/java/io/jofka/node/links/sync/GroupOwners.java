@@ -50,9 +50,7 @@ record GroupOwners(
         Set<TopicPartition> own = new HashSet<>();
         GroupResponse.Listed here = listed.get(group);
         var fetch = new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty());
-        List<CommittedOffset> all =
-                here == null ? List.of() : context.groups().ask(fetch).offsets();
-        for (CommittedOffset one : all) {
+        for (CommittedOffset one : context.groups().ask(fetch).offsets()) {
             TopicPartition partition = one.offset().partition();
             if (topics.containsKey(partition.topicId())) {
                 offsets.put(partition, one);

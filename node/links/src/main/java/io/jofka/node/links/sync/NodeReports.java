@@ -32,10 +32,8 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
         SortedMap<Integer, CompletableFuture<Optional<NodeReport>>> asked = new TreeMap<>();
         for (NodeImage node : context.image().nodes()) {
             if (node.id() == platform.nodeId()) {
-                asked.put(
-                        node.id(),
-                        CompletableFuture.completedFuture(
-                                Optional.of(context.ownReport().get())));
+                NodeReport own = context.ownReport().get();
+                asked.put(node.id(), CompletableFuture.completedFuture(Optional.of(own)));
             } else if (node.broker() && !node.fenced()) {
                 var answer = platform.net().call(node.id(), CALL, new byte[0], TIMEOUT_MS);
                 var report =

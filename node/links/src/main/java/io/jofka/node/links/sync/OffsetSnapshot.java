@@ -7,13 +7,13 @@ import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * The offsets of the source's groups, and the ends that its topics had just afterwards. Copies that have reached these ends have all that
@@ -74,18 +74,15 @@ record OffsetSnapshot(
 
     private List<SourcePartition> partitions(
             Map<SourcePartition, PartitionOffsets> local, BiPredicate<PartitionOffsets, Long> condition) {
-        return ends.entrySet().stream()
-                .filter(end ->
-                        condition.test(local.getOrDefault(end.getKey(), PartitionOffsets.UNKNOWN), end.getValue()))
-                .map(Map.Entry::getKey)
-                .sorted(Comparator.comparing(SourcePartition::topic).thenComparingInt(SourcePartition::number))
-                .toList();
+        Function<SourcePartition, PartitionOffsets> here = one -> local.getOrDefault(one, PartitionOffsets.UNKNOWN);
+        var selected = Maps.filterEntries(ends, end -> condition.test(here.apply(end.getKey()), end.getValue()));
+        return List.copyOf(selected.keySet());
     }
 
     /** Says why the offsets cannot be copied yet; empty if they can. */
     Report obstacles(Map<SourcePartition, PartitionOffsets> local) {
         return new Report()
-                .add("offsets-wait-for-records", behind(local))
-                .add("offsets-wait-for-transactions", heldByTransactions(local));
+                .add("offsets-wait-for-records", behind(local).stream())
+                .add("offsets-wait-for-transactions", heldByTransactions(local).stream());
     }
 }

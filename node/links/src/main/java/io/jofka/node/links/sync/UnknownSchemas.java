@@ -32,10 +32,10 @@ public final class UnknownSchemas {
     public void copy(String name) {
         failedMs.values().removeIf(time -> Math.abs(context.wallMs() - time) > PAUSE_MS);
         for (LinkRow link : LinkRows.links(context.image())) {
-            boolean follows = link.getRegistry() && !link.getPaused() && !link.getIsFinished();
-            if (follows
-                    && !LinkRows.copies(context.image(), link.getName()).isEmpty()
-                    && Uninterruptibles.tryLockUninterruptibly(lock, MAX_WAIT)) {
+            boolean follows = link.getRegistry()
+                    && !link.getPaused()
+                    && !context.copies(link).isEmpty();
+            if (follows && Uninterruptibles.tryLockUninterruptibly(lock, MAX_WAIT)) {
                 try {
                     if (!failedMs.containsKey(link.getName())
                             && !context.schemas().reads().state().knows(name)
