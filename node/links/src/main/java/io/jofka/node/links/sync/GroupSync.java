@@ -1,5 +1,6 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.jofka.node.broker.PartitionOffsets;
@@ -89,13 +90,9 @@ record GroupSync(
                 }
                 if (!dryRun) {
                     owners.store(group, owner);
-                    owners.commit(
-                            group,
-                            plan.commits().stream()
-                                    .filter(one -> mayChange(one.partition()))
-                                    .toList());
-                    owners.delete(
-                            group, deleted.stream().filter(this::mayChange).toList());
+                    var commits = plan.commits().stream().filter(one -> mayChange(one.partition()));
+                    owners.commit(group, commits.toList());
+                    owners.delete(group, List.copyOf(Collections2.filter(deleted, this::mayChange)));
                 }
             } catch (ProblemException e) {
                 report.add("offsets-failed", group, String.valueOf(e.getMessage()));
@@ -126,9 +123,8 @@ record GroupSync(
             PartitionOffsets log = local.get(partition);
             long start = log == null ? 0 : log.logStartOffset();
             var here = offsets.get(id);
-            boolean isFinal = log != null
-                    && isSafe.test(
-                            partition, here == null ? start : here.offset().offset());
+            long from = here == null ? start : here.offset().offset();
+            boolean isFinal = log != null && isSafe.test(partition, from);
             // without a leader, a partition only counts as present
             if (log != null || here != null) {
                 long position =
@@ -144,24 +140,21 @@ record GroupSync(
 
     /** A group is also missing from a list if it is hidden or has no coordinator, so the source must confirm it, and still have the same topic. */
     private List<TopicPartition> confirmed(GroupOwners owners, String group, List<TopicPartition> obsolete) {
-        List<TopicPartition> following =
-                obsolete.stream().filter(one -> owners.topic(one).isFollowing()).toList();
-        Optional<Set<SourcePartition>> present =
-                following.isEmpty() ? Optional.empty() : source.committedPartitions(group);
+        List<TopicPartition> following = new ArrayList<>(obsolete);
+        following.removeIf(one -> !owners.topic(one).isFollowing());
+        var present = Optional.of(group).filter(_ -> !following.isEmpty()).flatMap(source::committedPartitions);
         if (present.isEmpty()) {
             return List.of();
         }
         Map<String, SourceTopic> topics = source.topics(name ->
                 following.stream().anyMatch(one -> owners.topic(one).name().equals(name)));
-        return following.stream()
-                .filter(one -> {
-                    TopicCopy copy = owners.topic(one);
-                    SourceTopic topic = topics.get(copy.name());
-                    return topic != null
-                            && topic.hasId(copy.row().getSourceTopicId())
-                            && !present.get().contains(new SourcePartition(copy.name(), one.partition()));
-                })
-                .toList();
+        following.removeIf(one -> {
+            TopicCopy copy = owners.topic(one);
+            SourceTopic topic = topics.get(copy.name());
+            boolean isSame = topic != null && topic.hasId(copy.row().getSourceTopicId());
+            return !isSame || present.get().contains(new SourcePartition(copy.name(), one.partition()));
+        });
+        return following;
     }
 
     /** A failover may have come in between. */

@@ -66,10 +66,9 @@ record LinkViews(LinkContext context, LinkRow link) {
     /** With the lag, and the topics that it does not copy yet. */
     LinkInfo current(SourceView source, SourceView.Plan plan, Report found) {
         ClusterImage image = context.image();
-        List<TopicCopy> copies = context.copies(
-                link,
-                copy -> copy.row().getState() != LinkedTopicRow.State.DIVERGED
-                        && !copy.row().getIsRehearsal());
+        var incomparable = Set.of(LinkedTopicRow.State.DIVERGED, LinkedTopicRow.State.PROMOTED);
+        var copies =
+                context.copies(link, copy -> !incomparable.contains(copy.row().getState()));
         var local = context.offsetsOf(copies);
         Map<String, Long> lags = new HashMap<>();
         copies.forEach(copy -> source.lag(copy, local).ifPresent(lag -> lags.put(copy.name(), lag)));
@@ -164,10 +163,8 @@ record LinkViews(LinkContext context, LinkRow link) {
             if (SourceView.isSettled(row, image)) {
                 Instant complete = completeMs == 0 ? null : Instant.ofEpochMilli(completeMs);
                 String detail = Strings.emptyToNull(row.getDetail());
-                topics.put(
-                        name,
-                        new LinkedTopic(
-                                name, TopicCopy.word(row), row.getPartitions(), lags.get(name), complete, detail));
+                String state = TopicCopy.word(row);
+                topics.put(name, new LinkedTopic(name, state, row.getPartitions(), lags.get(name), complete, detail));
             }
         });
         return topics;
@@ -209,10 +206,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         if (!link.getAcls() || !enforces) {
             notes.add(link.getAcls() ? "acls-not-enforced" : "acls-not-copied");
         }
-        if (enforces || authorizer.policy().loginRequired()) {
-            notes.add("login-required");
-        }
-        return notes;
+        return notes.addIf(enforces || authorizer.policy().loginRequired(), "login-required");
     }
 
     /** For these topics, with what the source tells. */
@@ -225,9 +219,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         var brokers = source.brokerSettings();
         brokers.ifPresentOrElse(all -> brokers(all, notes), () -> notes.add("broker-settings-unreadable"));
         // Kafka 4.0 removed this setting together with the old versions of its requests
-        if (topics.stream().anyMatch(topic -> topic.configs().containsKey(FORMAT))) {
-            notes.add("old-clients");
-        }
+        notes.addIf(topics.stream().anyMatch(topic -> topic.configs().containsKey(FORMAT)), "old-clients");
         var old = topics.stream()
                 .filter(one -> one.configs().getOrDefault(FORMAT, "").matches("0\\.(8|9|10)\\b.*"));
         notes.add("old-message-format", old.map(SourceTopic::name));
