@@ -72,6 +72,19 @@ class StandbyIT {
                 standby.cli("link promote drill --topics drill-out --rehearse").ok(),
                 containsString("rehearsal has begun"));
         standby.site.produce("drill-out", "test");
+        for (long offset : List.of(1L, 2L)) {
+            main.site.commit("drill-witness", "drill-in", offset);
+            awaitOffset(standby, "drill-witness", "drill-in", offset);
+        }
+        assertThat(
+                "a round leaves its settings alone",
+                standby.node
+                        .api()
+                        .get("/topics/drill-out")
+                        .json()
+                        .at("/configs/retention.ms")
+                        .isMissingNode(),
+                is(false));
         standby.site.commit("drill", "drill-in", 3);
         main.site.produce("drill-out", "real");
         assertThat(

@@ -93,10 +93,10 @@ public final class FormerSite {
         if (discards) {
             topics.forEach(this::checkSaved);
         } else {
-            // each site may have the link that has made it active
             deleteLink(world.site(), site);
-            deleteLink(site, world.site());
         }
+        // while this site has the link that once made it active, it discards nothing
+        deleteLink(site, world.site());
         topics.stream()
                 .filter(left -> !canBeAdopted(left))
                 .forEach(left -> PlainTopics.delete(site, left.facts().name()));

@@ -59,7 +59,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         var rows = LinkRows.topics(context.image(), link.getName());
         rows.entrySet().removeIf(row -> isUpToDate(row.getKey(), row.getValue()));
         LinkTable.parts(rows.keySet()).forEach(this::update);
-        context.copies(link).forEach(copy -> adapt(copy, errors));
+        context.copies(link, copy -> !copy.row().getIsRehearsal()).forEach(copy -> adapt(copy, errors));
         return errors;
     }
 

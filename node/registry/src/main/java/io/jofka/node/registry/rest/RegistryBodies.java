@@ -90,6 +90,16 @@ final class RegistryBodies {
         return List.copyOf(byName.values());
     }
 
+    /** Checks the types of the members of a {@code SchemaImport}. */
+    static void requireImport(JsonNode body) {
+        Predicate<JsonNode> objects =
+                list -> list.isArray() && list.valueStream().allMatch(JsonNode::isObject);
+        var _ = member(body, "versions", objects, "a list of objects");
+        var _ = member(body, "settings", objects, "a list of objects");
+        var _ = member(body, "deletedIds", RegistryBodies::isStrings, "a list of strings");
+        var _ = integer(body, "maxId");
+    }
+
     static Optional<String> guid(String text) {
         try {
             return Optional.of(UUID.fromString(text).toString()).filter(text::equalsIgnoreCase);

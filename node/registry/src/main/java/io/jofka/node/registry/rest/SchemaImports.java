@@ -140,6 +140,7 @@ public record SchemaImports(RegistryReads reads, Supplier<RegistryChanges> chang
 
     /** The operation {@code importSchemas}. */
     Map<String, Object> serve(RegistryCall call, RegistrationRights rights) {
+        RegistryBodies.requireImport(call.body());
         SchemaCopy.Source source = read(call.body(), SchemaCopy.Policy.IMPORT, "", EMPTY);
         source.state().subjects("").forEach(CallerSchemas::requireSubject);
         String subject = RegistryBodies.text(call.body(), "subject").orElse(RegistryState.GLOBAL);
