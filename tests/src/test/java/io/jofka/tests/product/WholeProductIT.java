@@ -51,13 +51,18 @@ class WholeProductIT {
             plans.putAll(PlanFiles.read(System.getProperty("plan")));
         } else {
             plans.putAll(PlanFiles.read(PlanFiles.SAVED));
-            addRandom(1, FIXED_SEEDS);
+            // a random plan with two sites costs as much as all saved ones with two
+            addRandom(1, FIXED_SEEDS, 1);
             addRandom(base, Integer.getInteger("seeds.percent", 0) == 100 ? NEW_SEEDS_OF_ALL : 0);
         }
     }
 
     private void addRandom(long first, int count) {
-        int sites = PlanSearch.number("sites", 0, 0);
+        addRandom(first, count, PlanSearch.number("sites", 0, 0));
+    }
+
+    /** @param sites 0 lets the seed decide */
+    private void addRandom(long first, int count, int sites) {
         for (long seed = first; seed < first + count; seed++) {
             if (sites == 0) {
                 plans.put("-Dseed=" + seed, RandomPlans.of(seed));
