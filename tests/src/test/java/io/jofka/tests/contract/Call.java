@@ -29,7 +29,7 @@ record Call(ContractDocument.Operation operation, List<Argument> arguments, Stri
         return new Call(operation, List.of(), "", new byte[0], accept);
     }
 
-    /** Sets a parameter of the operation. An empty or dot segment would address another resource, and becomes a dash. */
+    /** Sets a parameter of the operation. An empty or dot segment would address another resource, and becomes an underscore. */
     Call with(String name, String value) {
         String in = operation
                 .parameter(name)
@@ -41,7 +41,7 @@ record Call(ContractDocument.Operation operation, List<Argument> arguments, Stri
         // HTTP cannot carry other characters in a header, nor spaces around its value
         String sent = in.equals("header") ? value.replaceAll("[^ -~]", "?").strip() : value;
         return new Call(operation, others, type, body, accept)
-                .plus(new Argument(in, name, in.equals("path") && sent.matches("\\.{0,2}") ? "-" : sent));
+                .plus(new Argument(in, name, in.equals("path") && sent.matches("\\.{0,2}") ? "_" : sent));
     }
 
     /** Adds an argument, even an unknown or repeated one. */

@@ -25,6 +25,15 @@ final class SchemaVersions {
         return ofNewest ? versions.getLast() : versions.getFirst();
     }
 
+    /** Whether a name of the first version has come to mean another field, which only the numbers of Protobuf can show. */
+    boolean hasReusedName() {
+        return language.equals("protobuf")
+                && versions.getLast().stream()
+                        .anyMatch(field -> versions.getFirst().stream()
+                                .anyMatch(first ->
+                                        first.name().equals(field.name()) && first.number() != field.number()));
+    }
+
     /** Adds a version. A change of a field that the subject lacks only gives it another description. */
     void change(String change) {
         int fresh = 10 + versions.size();

@@ -7,6 +7,7 @@ import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.model.TypedFacts;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.World;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A compacted topic of its own with schemas for keys and values, and its producers of the first and of the newest version. */
 public final class TypedProducers {
@@ -148,16 +150,29 @@ public final class TypedProducers {
                 .toList();
         Map<String, String> plain =
                 Map.of("keyJson", "{\"id\":\"" + key + "\"}", "valueJson", Rest.text(Rest.JSON.valueToTree(value)));
-        Request encode = Request.post(
-                "/topics/" + TOPIC + "/schemas/encode",
-                Map.of("records", List.of(plain), "keyFields", List.of("id:text"), "valueFields", fields));
-        JsonNode response = world.api().send(encode).orFail();
-        Rule.ANSWER.check(response.findValue("valueBase64") != null, () -> encode + " gets " + response);
+        Response sent = encode(plain, fields);
+        // the class lacks a field, so its names fit several versions, and the problem asks for the right one
+        boolean mustNameVersion =
+                !ofNewest && values.hasReusedName() && sent.problem().equals("invalid-body");
+        JsonNode response = (mustNameVersion
+                        ? encode(
+                                plain,
+                                Stream.concat(fields.stream(), Stream.of("#:1")).toList())
+                        : sent)
+                .orFail();
+        Rule.ANSWER.check(response.findValue("valueBase64") != null, () -> sent.request() + " gets " + response);
         return Map.of(
                 "keyBase64",
                 response.findPath("keyBase64").asText(),
                 "valueBase64",
                 response.findPath("valueBase64").asText());
+    }
+
+    private Response encode(Map<String, String> plain, List<String> fields) {
+        return world.api()
+                .send(Request.post(
+                        "/topics/" + TOPIC + "/schemas/encode",
+                        Map.of("records", List.of(plain), "keyFields", List.of("id:text"), "valueFields", fields)));
     }
 
     /** Checks the topic, if it exists. */

@@ -1,5 +1,6 @@
 package io.jofka.node.links.kafka;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Maps;
 import io.jofka.node.kafka.KafkaAcls;
 import io.jofka.node.metadata.CopyEpochs;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -212,28 +214,25 @@ public final class SourceAdmin implements AutoCloseable {
     }
 
     /**
-     * Those of the partitions in which no transaction lacks a marker of a commit that was decided before this call. A partition is left out
-     * unless the source shows its producers and all their transactions, which needs Kafka 3.0 and the right to describe their ids.
+     * For each partition, the producers whose marker of a commit that was decided before this call may be missing. A partition is left out
+     * unless the source shows its producers and transactions, which needs Kafka 3.0 and the right to describe their ids.
      */
-    public Set<SourcePartition> withoutPendingCommit(Set<SourcePartition> partitions) {
+    public Map<SourcePartition, Set<Long>> committingProducers(Set<SourcePartition> partitions) {
         Collection<TransactionListing> transactions = partitions.isEmpty()
                 ? List.of()
                 : find(admin.listTransactions().all()).orElse(List.of());
-        if (transactions.isEmpty()) {
-            return Set.of();
+        Map<SourcePartition, Set<Long>> found = new HashMap<>();
+        if (!transactions.isEmpty()) {
+            var select = mayBeCommitting(transactions);
+            var producers = admin.describeProducers(Collections2.transform(partitions, SourcePartition::toKafka));
+            partitions.forEach(one -> find(producers.partitionResult(one.toKafka()))
+                    .ifPresent(state -> found.put(one, select.apply(state.activeProducers()))));
         }
-        Predicate<List<ProducerState>> isSettled = hasNoPendingCommit(transactions);
-        var producers = admin.describeProducers(
-                partitions.stream().map(SourcePartition::toKafka).toList());
-        return partitions.stream()
-                .filter(partition -> find(producers.partitionResult(partition.toKafka()))
-                        .filter(state -> isSettled.test(state.activeProducers()))
-                        .isPresent())
-                .collect(Collectors.toSet());
+        return found;
     }
 
-    /** Tests the producers of a partition. A transaction that is not listed may be in any state. */
-    static Predicate<List<ProducerState>> hasNoPendingCommit(Collection<TransactionListing> transactions) {
+    /** A transaction that is not listed may be in any state, and the marker of one that has ended may be above the high watermark. */
+    static Function<List<ProducerState>, Set<Long>> mayBeCommitting(Collection<TransactionListing> transactions) {
         var mayCommit = EnumSet.of(TransactionState.PREPARE_COMMIT, TransactionState.UNKNOWN);
         Set<Long> notCommitting = transactions.stream()
                 .filter(one -> !mayCommit.contains(one.state()))
@@ -242,7 +241,9 @@ public final class SourceAdmin implements AutoCloseable {
         return producers -> producers.stream()
                 .filter(one -> one.currentTransactionStartOffset().isPresent()
                         || one.coordinatorEpoch().orElse(-1) >= 0)
-                .allMatch(transactional -> notCommitting.contains(transactional.producerId()));
+                .map(ProducerState::producerId)
+                .filter(id -> !notCommitting.contains(id))
+                .collect(Collectors.toSet());
     }
 
     /** Without those that the source marks as internal. */

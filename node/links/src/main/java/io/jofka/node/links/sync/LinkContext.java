@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -63,6 +64,20 @@ public record LinkContext(
             }
             LockSupport.parkNanos(Math.min(POLL_NANOS, leftNanos));
         }
+    }
+
+    /** Whether a copy with open transactions has none from these producers. Their markers must be replicated, and its leader must answer. */
+    boolean hasMarkers(SourcePartition partition, Set<Long> producers) {
+        var id = image().topic(partition.topic()).map(topic -> new TopicPartition(topic.id(), partition.number()));
+        if (producers.isEmpty() || id.isEmpty()) {
+            return producers.isEmpty();
+        }
+        var open = platform.partitions().replicas().producers(id.get());
+        return !open.isEmpty()
+                && open.stream().noneMatch(one -> producers.contains(one.producerId()))
+                && platform.partitions().offsets().offsets(id.get(), -1)
+                        instanceof Outcome.Ok<PartitionOffsets>(var log)
+                && log.highWatermark() == log.logEndOffset();
     }
 
     Map<SourcePartition, PartitionOffsets> offsetsOf(List<TopicCopy> copies) {

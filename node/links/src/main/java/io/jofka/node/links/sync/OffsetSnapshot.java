@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The offsets of the source's groups, and the ends that its topics had just afterwards. Copies that have reached these ends have all that
@@ -21,14 +22,14 @@ import java.util.function.Function;
  *
  * @param takenMs a wall time before the offsets were read
  * @param topics the ids of the copies
- * @param unrelated the partitions whose open transactions had not committed any of these offsets
+ * @param isUnrelated whether none of the transactions that are open in a copy had committed any of these offsets
  */
 record OffsetSnapshot(
         long takenMs,
         Set<UUID> topics,
         Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>> offsets,
         Map<SourcePartition, Long> ends,
-        Set<SourcePartition> unrelated) {
+        Predicate<SourcePartition> isUnrelated) {
 
     /** Empty if a partition of the source does not answer. */
     static Optional<OffsetSnapshot> take(SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
@@ -37,7 +38,9 @@ record OffsetSnapshot(
         var open = Maps.filterValues(context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark());
         var offsets = admin.offsets(admin.groups(GroupSync.selection(source.link())), false);
         // between the two, so that the ends include the markers of all transactions that have committed the offsets
-        Set<SourcePartition> unrelated = admin.withoutPendingCommit(open.keySet());
+        var committing = admin.committingProducers(open.keySet());
+        Predicate<SourcePartition> unrelated =
+                one -> committing.containsKey(one) && context.hasMarkers(one, committing.get(one));
         List<SourceTopic> topics = source.of(copies);
         Map<SourcePartition, Long> ends = admin.ends(topics, false);
         return ends.size() < SourceAdmin.partitions(topics).size()
@@ -62,14 +65,14 @@ record OffsetSnapshot(
     /** The partitions that lack only a marker. A failover would abort that transaction, although it may have committed offsets. */
     List<SourcePartition> heldByTransactions(Map<SourcePartition, PartitionOffsets> local) {
         return partitions(local, (here, end) -> here.lastStableOffset() < end && end <= here.highWatermark()).stream()
-                .filter(partition -> !unrelated.contains(partition))
+                .filter(isUnrelated.negate())
                 .toList();
     }
 
     /** Whether it waits for transactions that a later snapshot need not wait for. */
     boolean isOutdatedBy(OffsetSnapshot later, Map<SourcePartition, PartitionOffsets> local) {
         List<SourcePartition> held = heldByTransactions(local);
-        return !held.isEmpty() && later.unrelated.containsAll(held);
+        return !held.isEmpty() && held.stream().allMatch(later.isUnrelated);
     }
 
     private List<SourcePartition> partitions(

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -24,25 +25,25 @@ final class SourceAdminTest {
         return new ProducerState(id, 0, 0, 0, coordinatorEpoch, OptionalLong.empty());
     }
 
-    private static boolean isSettled(ProducerState... producers) {
-        return SourceAdmin.hasNoPendingCommit(List.of(
+    private static Set<Long> committing(ProducerState... producers) {
+        return SourceAdmin.mayBeCommitting(List.of(
                         new TransactionListing("a", ONGOING, TransactionState.ONGOING),
                         new TransactionListing("b", COMMITTING, TransactionState.PREPARE_COMMIT)))
-                .test(List.of(producers));
+                .apply(List.of(producers));
     }
 
     @Test
     void anOngoingTransactionAndAnIdempotentProducerHaveNoPendingCommit() {
-        assertThat(isSettled(open(ONGOING), closed(HIDDEN, OptionalInt.empty())), is(true));
+        assertThat(committing(open(ONGOING), closed(HIDDEN, OptionalInt.empty())), is(Set.of()));
     }
 
     @Test
     void aCommittingOrHiddenTransactionMayLackItsMarker() {
-        assertThat(isSettled(open(ONGOING), open(COMMITTING)), is(false));
-        assertThat(isSettled(open(ONGOING), open(HIDDEN)), is(false));
+        assertThat(committing(open(ONGOING), open(COMMITTING)), is(Set.of(COMMITTING)));
+        assertThat(committing(open(ONGOING), open(HIDDEN)), is(Set.of(HIDDEN)));
         assertThat(
                 "its marker may be above the high watermark",
-                isSettled(open(ONGOING), closed(HIDDEN, OptionalInt.of(0))),
-                is(false));
+                committing(open(ONGOING), closed(HIDDEN, OptionalInt.of(0))),
+                is(Set.of(HIDDEN)));
     }
 }

@@ -17,7 +17,7 @@ final class OffsetSnapshotTest {
     private static final OffsetSnapshot UNRELATED = snapshot(Set.of(RESULTS));
 
     private static OffsetSnapshot snapshot(Set<SourcePartition> unrelated) {
-        return new OffsetSnapshot(0, Set.of(), Map.of(), Map.of(RESULTS, 10L), unrelated);
+        return new OffsetSnapshot(0, Set.of(), Map.of(), Map.of(RESULTS, 10L), unrelated::contains);
     }
 
     private static Map<SourcePartition, PartitionOffsets> copy(long lastStable, long highWatermark) {
