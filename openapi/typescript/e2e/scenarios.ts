@@ -79,27 +79,6 @@ test('bytes, digits, tombstones and headers come back', async () => {
   assert.deepEqual(records[0]?.headers, [{ name: 'a', value: new Uint8Array([254]) }]);
 });
 
-test('a dead letter has the stored bytes and its origin', async () => {
-  const exact = '{"total": 12.50,"id":9007199254740993}';
-  await fill('sales', 1, [exact, 'fine']);
-  await api('POST', '/topics', { name: 'sales.dead', partitions: 1 });
-  const options = { group: 'sales', topics: ['sales'], deadLetterTopic: 'sales.dead', maxAttempts: 2 };
-  let isHandled = false;
-  const consumer = client().consumer(options, ({ value }) => {
-    assert.equal(value, 'fine');
-    isHandled = true;
-  });
-  await until(() => isHandled);
-  await consumer.close();
-  const [letter] = await read('sales.dead', 1, { valueFormat: 'text' });
-  assert.equal(letter?.value, exact);
-  assert.deepEqual(
-    letter.headers.slice(0, 5).map(({ value }) => value),
-    ['sales', '0', '0', 'sales', '2'],
-  );
-  assert.deepEqual(await committed('sales'), [2]);
-});
-
 test('a consumer whose handler fails commits the records before, and hands over a partition', async () => {
   await fill('stuck', 2, ['a', 'b', 'hard', 'hard', 'c', 'd']);
   const options = { group: 'stuck', topics: ['stuck'], concurrency: 2, sessionTimeoutMs: 12_000 };

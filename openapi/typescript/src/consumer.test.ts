@@ -8,21 +8,15 @@ const OPTIONS = { group: 'g', topics: ['t'] };
 
 /** A group on one partition. A cursor is the next offset, and `fault` may answer in place of the node. */
 function fakeGroup(values: string[], fault: (request: Seen) => Reply | undefined = () => undefined) {
-  const group = { committed: 0, isMember: false, joins: 0, letters: [] as object[] };
-  const serve = ({ method, url, action, body }: Seen) => {
+  const group = { committed: 0, isMember: false, joins: 0 };
+  const serve = ({ method, action, body }: Seen) => {
     if (method === 'PUT' || method === 'DELETE') {
       group.isMember = method === 'PUT';
       group.joins += Number(group.isMember);
       return group.isMember ? { cursor: `${group.committed}` } : new Response(null, { status: 204 });
     }
     if (method === 'GET') {
-      return { id: 'id-of-t', records: [{ offset: 0, valueBase64: 'c3RvcmVk' }] };
-    }
-    if (action === 'producers' || url.includes('dryRun')) {
-      return { producerId: 1, results: [], partitions: [0] };
-    }
-    if (action === 'records') {
-      return { results: [{ offset: group.letters.push(...body.records) }] };
+      return { id: 'id-of-t' };
     }
     if (action !== 'heartbeat') {
       group.committed = body.offsets?.[0].offset ?? Number(body.cursor);
@@ -102,30 +96,21 @@ test.each([
   expect(group).toMatchObject({ committed: 2, joins: 2 });
 });
 
-test('a record is committed only when its dead letter is stored', async () => {
-  let isMissing = true;
-  const { jofka, group } = fakeGroup(['a', '?'], ({ url }) =>
-    isMissing && url.includes('/dead/') ? rejection(404, 'UNKNOWN_TOPIC_OR_PARTITION') : undefined,
-  );
-  const handler = vi.fn(() => Promise.reject(new Error('no')));
-  jofka.consumer({ ...OPTIONS, deadLetterTopic: 'dead' }, handler);
-  await advance(60_000);
-  expect([group.committed, handler.mock.calls.length]).toEqual([0, 5]);
-  isMissing = false;
-  await advance(30_000);
-  expect(group).toMatchObject({ committed: 2, letters: [{ valueBase64: 'c3RvcmVk' }, { value: '?' }] });
+test('the consumer stops before a record that it cannot decode', async () => {
+  const { jofka, group } = fakeGroup(['a', '?', 'b']);
+  const done = watch(jofka.consumer(OPTIONS, ({ value }) => expect(value).toBe('a')).done);
+  await advance(1000);
+  expect(done.error).toMatchObject({ code: 'UNDECODABLE' });
+  expect(group).toMatchObject({ committed: 1, isMember: false });
 });
 
-test.each([
-  ['?', 'UNDECODABLE'],
-  ['throws', 'HANDLER_FAILED'],
-])('without a dead-letter topic, the consumer stops before a record that it gives up: %s', async (bad, code) => {
-  const { jofka, group } = fakeGroup(['a', bad, 'b']);
-  const consumer = jofka.consumer({ ...OPTIONS, maxAttempts: 2 }, ({ value }) => expect(value).toBe('a'));
-  const done = watch(consumer.done);
-  await advance(1000);
-  expect(done.error).toMatchObject({ code });
-  expect(group).toMatchObject({ committed: 1, isMember: false });
+test('a record that cannot be decoded is committed only when onUndecodable has returned', async () => {
+  const { jofka, group } = fakeGroup(['a', '?']);
+  jofka.consumer({ ...OPTIONS, onUndecodable: () => after(10_000) }, () => {});
+  await advance(9000);
+  expect(group.committed).toBe(1);
+  await advance(2000);
+  expect(group.committed).toBe(2);
 });
 
 test('close fails after its timeout if no node takes the commit', async () => {

@@ -1,6 +1,5 @@
 import type { Connection } from './connection.js';
-import { DeadLetters } from './deadLetters.js';
-import { describe, inRange, isRetriable, JofkaError } from './errors.js';
+import { inRange, isRetriable } from './errors.js';
 import {
   addressOf,
   decodeRecord,
@@ -8,6 +7,7 @@ import {
   type IncomingRecord,
   PageNotices,
   type ReadOptions,
+  skipOrThrow,
   UndecodableError,
 } from './incoming.js';
 import { isFenced, Member } from './member.js';
@@ -22,10 +22,6 @@ export interface ConsumerOptions extends ReadOptions, Pick<MemberSpec, 'sessionT
   autoOffsetReset?: 'earliest' | 'latest';
   /** How many partitions are handled at a time. The default is 1. */
   concurrency?: number;
-  /** Gets the records whose attempts are used up, and those that cannot be decoded. */
-  deadLetterTopic?: string;
-  /** After so many failures, a record becomes a dead letter or ends the consumer. The default is 5 with a dead-letter topic, and otherwise no limit. */
-  maxAttempts?: number;
   /** How long `close` tries to commit and to leave. The default is 30 seconds. */
   closeTimeoutMs?: number;
 }
@@ -39,12 +35,6 @@ export interface Attempt {
 
 export type RecordHandler<V> = (record: IncomingRecord<V>, attempt: Attempt) => unknown;
 
-/** Keeps an error of the application from being taken for one of the consumer's own requests. */
-const exhausted = (record: LogRecord, cause: unknown) =>
-  new JofkaError('HANDLER_FAILED', `The record ${addressOf(record)} has used up its attempts. ${describe(cause)}`, {
-    cause,
-  });
-
 /** A member of a group that hands each record to a handler at least once. */
 export class Consumer<V = unknown> {
   /** Resolves after `close`, and rejects with the error that has ended the consumer. */
@@ -53,10 +43,8 @@ export class Consumer<V = unknown> {
   readonly #options: ConsumerOptions;
   readonly #handler: RecordHandler<V>;
   readonly #member: Member;
-  readonly #deadLetters?: DeadLetters;
   readonly #request: Omit<PollRequest, 'cursor'>;
   readonly #concurrency: number;
-  readonly #maxAttempts: number;
   readonly #closeTimeoutMs: number;
   readonly #closing = new AbortController();
   /** The page that is being handled, or was given up. Only its finished offsets may be committed. */
@@ -66,12 +54,9 @@ export class Consumer<V = unknown> {
 
   /** @internal */
   constructor(connection: Connection, options: ConsumerOptions, handler: RecordHandler<V>) {
-    const { group, topics, deadLetterTopic, autoOffsetReset, isolation } = options;
+    const { group, topics, autoOffsetReset, isolation } = options;
     if (!Array.isArray(topics) || topics.length === 0 || typeof handler !== 'function') {
       throw new TypeError('A consumer needs an array of topics and a handler.');
-    }
-    if (topics.includes(deadLetterTopic)) {
-      throw new TypeError('A consumer must not read its own dead-letter topic.');
     }
     const sessionTimeoutMs = inRange('sessionTimeoutMs', options.sessionTimeoutMs ?? 45_000, 1);
     const maxRecords = inRange('maxRecords', options.maxRecords ?? 500, 1, 10_000);
@@ -79,10 +64,8 @@ export class Consumer<V = unknown> {
     this.#options = options;
     this.#handler = handler;
     this.#member = new Member(connection, group, { topics: [...topics], autoOffsetReset, sessionTimeoutMs });
-    this.#deadLetters = deadLetterTopic ? new DeadLetters(connection, group, deadLetterTopic) : undefined;
     this.#request = { ...formatsOf(options), maxRecords, isolation };
     this.#concurrency = inRange('concurrency', options.concurrency ?? 1, 1);
-    this.#maxAttempts = inRange('maxAttempts', options.maxAttempts ?? (deadLetterTopic ? 5 : 2 ** 31 - 1), 1);
     this.#closeTimeoutMs = inRange('closeTimeoutMs', options.closeTimeoutMs ?? 30_000, 1);
     this.done = this.#run();
   }
@@ -116,9 +99,7 @@ export class Consumer<V = unknown> {
         }
       } catch (error) {
         if (isFenced(error)) {
-          this.#partial = undefined;
-          this.#hasHandledPage = false;
-          this.#connection.warn('The membership has ended, so uncommitted records are delivered again.', error);
+          this.#forgetPage(error);
           await pause(backoffMs(3), signal);
         } else if (!(signal.aborted && isRetriable(error))) {
           throw error;
@@ -151,32 +132,19 @@ export class Consumer<V = unknown> {
   async #handle(raw: LogRecord, { stopped, lost }: PageSignals): Promise<boolean> {
     const record = decodeRecord<V>(raw, this.#options);
     if (record instanceof UndecodableError) {
-      return this.#handleUndecodable(raw, record, stopped);
+      await skipOrThrow(record, this.#options);
+      return true;
     }
     for (let attempt = 1; !stopped.aborted; attempt++) {
       try {
         await this.#handler(record, { attempt, signal: lost });
         return !lost.aborted;
       } catch (error) {
-        if (attempt >= this.#maxAttempts && !stopped.aborted) {
-          return this.#deadLetters?.copy(raw, attempt, error, stopped) ?? Promise.reject(exhausted(raw, error));
-        }
         this.#connection.warn(`Attempt ${attempt} to handle the record ${addressOf(raw)} failed.`, error);
         await pause(backoffMs(attempt, 200, 30_000), stopped);
       }
     }
     return false;
-  }
-
-  async #handleUndecodable(raw: LogRecord, error: UndecodableError, stopped: AbortSignal): Promise<boolean> {
-    if (this.#options.onUndecodable) {
-      await this.#options.onUndecodable(error);
-      return true;
-    }
-    if (this.#deadLetters && raw.unreadable === undefined) {
-      return this.#deadLetters.copy(raw, 1, error, stopped);
-    }
-    throw error;
   }
 
   async #commit(signal: AbortSignal): Promise<void> {
@@ -189,6 +157,12 @@ export class Consumer<V = unknown> {
     this.#hasHandledPage = false;
   }
 
+  #forgetPage(fenced: unknown): void {
+    this.#partial = undefined;
+    this.#hasHandledPage = false;
+    this.#connection.warn('The membership has ended, so uncommitted records are delivered again.', fenced);
+  }
+
   #leave(): Promise<void> {
     return withTimeout(this.#closeTimeoutMs, async (signal) => {
       try {
@@ -197,7 +171,7 @@ export class Consumer<V = unknown> {
         if (!isFenced(error)) {
           throw error;
         }
-        this.#connection.warn('The membership has ended, so uncommitted records are delivered again.', error);
+        this.#forgetPage(error);
       }
       if (this.#member.mayHaveJoined) {
         await this.#member.leave(signal);

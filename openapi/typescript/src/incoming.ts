@@ -99,6 +99,9 @@ export function decodeRecord<V>(raw: LogRecord, formats: FormatOptions): Incomin
   return reason === undefined ? record : new UndecodableError(record, reason, raw.lastOffset);
 }
 
+export const skipOrThrow = (error: UndecodableError, { onUndecodable }: ReadOptions) =>
+  onUndecodable ? onUndecodable(error) : Promise.reject(error);
+
 /** Reports what the pages of one reader say besides their records. */
 export class PageNotices {
   readonly #connection: Connection;

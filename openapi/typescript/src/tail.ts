@@ -6,6 +6,7 @@ import {
   type IncomingRecord,
   PageNotices,
   type ReadOptions,
+  skipOrThrow,
   UndecodableError,
 } from './incoming.js';
 import type { TopicRecordPage } from './schemas.js';
@@ -50,7 +51,7 @@ export class Tail<V = unknown> implements AsyncIterable<IncomingRecord<V>> {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<IncomingRecord<V>, void> {
-    const { signal, onUndecodable } = this.#options;
+    const { signal } = this.#options;
     const notices = new PageNotices(this.#connection, this.#options, this.#topic);
     for (let page = await this.#read(); page; page = await this.#read()) {
       await notices.report(page, signal);
@@ -59,12 +60,10 @@ export class Tail<V = unknown> implements AsyncIterable<IncomingRecord<V>> {
           return;
         }
         const record = decodeRecord<V>({ ...raw, topic: this.#topic }, this.#options);
-        if (!(record instanceof UndecodableError)) {
-          yield record;
-        } else if (onUndecodable) {
-          await onUndecodable(record);
+        if (record instanceof UndecodableError) {
+          await skipOrThrow(record, this.#options);
         } else {
-          throw record;
+          yield record;
         }
       }
       this.#cursor = page.cursor;

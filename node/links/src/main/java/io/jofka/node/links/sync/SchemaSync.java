@@ -56,6 +56,7 @@ final class SchemaSync {
     Report run(LinkRow link, SourceRegistry source, boolean dryRun) {
         RegistryReader reader = new RegistryReader(source::find, new LinkedHashSet<>());
         Report report = new Report();
+        long startMs = context.wallMs();
         try {
             // first, so that what is copied meanwhile is not taken for deleted
             RegistryState here = context.schemas().reads().awaitLatestState();
@@ -94,7 +95,7 @@ final class SchemaSync {
                 compared.addAll(subjects);
                 plan.findings().stream().filter(Finding::blocks).forEach(error -> compared.remove(error.subject()));
                 scannedMaxId = maxId;
-                scannedMs = context.wallMs();
+                scannedMs = startMs;
             }
         } catch (RegistryError e) {
             String message = "The schemas cannot be copied: " + e.getMessage();
