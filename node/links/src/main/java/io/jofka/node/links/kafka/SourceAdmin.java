@@ -57,8 +57,6 @@ public final class SourceAdmin implements AutoCloseable {
 
     public record CommittedOffset(long offset, String metadata) {}
 
-    public record Acls(AclPlan.Source all) {}
-
     /** @param value empty if the source hides it */
     public record BrokerSetting(String name, Optional<String> value, boolean isDefault) {}
 
@@ -112,13 +110,11 @@ public final class SourceAdmin implements AutoCloseable {
 
     /** The high watermarks, or the last stable offsets. Here and below, partitions that do not answer are missing. */
     public Map<SourcePartition, Long> ends(Collection<SourceTopic> topics, boolean stable) {
-        return Map.copyOf(Maps.transformValues(
-                list(partitions(topics), OffsetSpec.latest(), stable), ListOffsetsResultInfo::offset));
+        return Maps.transformValues(list(partitions(topics), OffsetSpec.latest(), stable), one -> one.offset());
     }
 
     public Map<SourcePartition, Long> starts(Collection<SourceTopic> topics) {
-        return Map.copyOf(Maps.transformValues(
-                list(partitions(topics), OffsetSpec.earliest(), false), ListOffsetsResultInfo::offset));
+        return Maps.transformValues(list(partitions(topics), OffsetSpec.earliest(), false), one -> one.offset());
     }
 
     /** The names of those that a link of the source keeps as copies. */
@@ -197,9 +193,9 @@ public final class SourceAdmin implements AutoCloseable {
         return offsets.map(all -> all.keySet().stream().map(SourcePartition::of).collect(Collectors.toSet()));
     }
 
-    public Acls acls() {
+    public AclPlan.Source acls() {
         var acls = admin.describeAcls(AclBindingFilter.ANY).values();
-        return new Acls(KafkaAcls.source(get("Reading the ACLs of the source", acls)));
+        return KafkaAcls.source(get("Reading the ACLs of the source", acls));
     }
 
     /** The users with passwords; empty if the source does not tell. */

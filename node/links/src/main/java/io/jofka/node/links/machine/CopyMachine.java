@@ -136,7 +136,11 @@ public final class CopyMachine {
      * @param askedMs when the request was sent
      */
     public CopyStep fetched(ByteBuffer bytes, long highWatermark, long start, long askedMs, Topic topic) {
-        if (phase == Phase.PROBE) {
+        if (start > request()) {
+            // Jofka continues at its start without an error if the offsets between have never had records
+            outOfRange();
+            return CopyStep.NOTHING;
+        } else if (phase == Phase.PROBE) {
             phase = Phase.COMPARE;
             return CopyStep.NOTHING;
         }

@@ -42,10 +42,6 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
             put(LinkRows.linkKey(row.getName()), row);
         }
 
-        public void putEmpty(String key) {
-            rows.put(key, Optional.of(ByteString.EMPTY));
-        }
-
         public void remove(String key) {
             rows.put(key, Optional.empty());
         }

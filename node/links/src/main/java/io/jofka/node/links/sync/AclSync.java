@@ -1,9 +1,9 @@
 package io.jofka.node.links.sync;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.Empty;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
-import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 final class AclSync {
     private AclSync() {}
 
-    static Report run(LinkContext context, LinkRow link, SourceAdmin.Acls source, boolean dryRun) {
+    static Report run(LinkContext context, LinkRow link, AclPlan.Source source, boolean dryRun) {
         ClusterImage image = context.image();
         Function<AclRule, String> key = acl -> LinkRows.aclKey(link.getName(), acl);
         Set<String> keys = LinkRows.aclKeys(image, link.getName());
         Predicate<AclRule> isKnown = acl -> keys.contains(key.apply(acl));
         List<String> promoted = LinkRows.mirrors(image, link) ? List.of() : LinkRows.promoted(image, link.getName());
         var policy = new AclPlan.Policy(isKnown.or(_ -> link.getAdopt()), promoted, false);
-        AclPlan plan = AclPlan.of(source.all(), image.access().acls().find(AclFilter.ALL), policy);
+        AclPlan plan = AclPlan.of(source, image.access().acls().find(AclFilter.ALL), policy);
         Report report = new Report();
         List<TopicCopy> copies = LinkRows.copies(image, link.getName());
         if (!plan.steps().isEmpty() && mayHaveLostItsData(copies)) {
@@ -44,12 +44,11 @@ final class AclSync {
         try {
             if (!dryRun && !report.hasErrors()) {
                 // also those that were imported or created here, so that their revocation is copied
-                var unknown =
-                        source.all().rules().stream().filter(isKnown.negate()).map(key);
+                var unknown = source.rules().stream().filter(isKnown.negate()).map(key);
                 for (List<String> some : LinkTable.parts(unknown.toList())) {
                     context.table().change((latest, rows) -> {
                         var _ = LinkTable.require(latest, link.getName());
-                        some.forEach(rows::putEmpty);
+                        some.forEach(one -> rows.put(one, Empty.newBuilder()));
                     });
                 }
                 plan.steps()

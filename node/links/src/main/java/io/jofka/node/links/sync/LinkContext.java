@@ -45,12 +45,10 @@ public record LinkContext(
         return platform.clock().wallMs();
     }
 
-    List<TopicCopy> copies(LinkRow link) {
-        return LinkRows.copies(image(), link.getName());
-    }
-
     List<TopicCopy> copies(LinkRow link, Predicate<TopicCopy> condition) {
-        return copies(link).stream().filter(condition).toList();
+        return LinkRows.copies(image(), link.getName()).stream()
+                .filter(condition)
+                .toList();
     }
 
     /** Repeats an attempt until it is done or the time is up, and returns its last result. */
@@ -69,13 +67,10 @@ public record LinkContext(
     /** Whether a copy with open transactions has none from these producers. Their markers must be replicated, and its leader must answer. */
     boolean hasMarkers(SourcePartition partition, Set<Long> producers) {
         var id = image().topic(partition.topic()).map(topic -> new TopicPartition(topic.id(), partition.number()));
-        if (producers.isEmpty() || id.isEmpty()) {
-            return producers.isEmpty();
-        }
-        var open = platform.partitions().replicas().producers(id.get());
+        var open = id.map(platform.partitions().replicas()::producers).orElse(List.of());
         return !open.isEmpty()
                 && open.stream().noneMatch(one -> producers.contains(one.producerId()))
-                && platform.partitions().offsets().offsets(id.get(), -1)
+                && platform.partitions().offsets().offsets(id.orElseThrow(), -1)
                         instanceof Outcome.Ok<PartitionOffsets>(var log)
                 && log.highWatermark() == log.logEndOffset();
     }

@@ -22,6 +22,7 @@ import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AclPlan;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class LinkSync implements AutoCloseable {
         Report report = new Report();
         boolean isCopying = !link.getPaused() && !link.getIsFinished();
         // before the topics, which tell whether the source has lost its data
-        Optional<SourceAdmin.Acls> acls = link.getAcls() && isCopying ? readAcls(admin, report) : Optional.empty();
+        Optional<AclPlan.Source> acls = link.getAcls() && isCopying ? readAcls(admin, report) : Optional.empty();
         SourceView source = SourceView.read(context, link, admin);
         if (isCopying) {
             report.add(new TopicSync(context, link, source).run());
@@ -258,7 +259,7 @@ public final class LinkSync implements AutoCloseable {
     }
 
     /** ACLs that cannot be read do not hold up the rest. */
-    private static Optional<SourceAdmin.Acls> readAcls(SourceAdmin admin, Report report) {
+    private static Optional<AclPlan.Source> readAcls(SourceAdmin admin, Report report) {
         try {
             return Optional.of(admin.acls());
         } catch (SourceException e) {

@@ -193,7 +193,7 @@ record LinkViews(LinkContext context, LinkRow link) {
                 report.notes(),
                 link.getIsFinished(),
                 report.firstChanges(),
-                report.findings());
+                report.findings().stream().distinct().toList());
     }
 
     /** Says what the link does not carry, and what will behave differently after a promotion, without asking the source. */
@@ -217,7 +217,9 @@ record LinkViews(LinkContext context, LinkRow link) {
         leftOut(source, notes);
         source.users().ifPresentOrElse(users -> passwords(users, notes), () -> notes.add("users-unreadable"));
         var brokers = source.brokerSettings();
-        brokers.ifPresentOrElse(all -> brokers(all, notes), () -> notes.add("broker-settings-unreadable"));
+        var comparison = BrokerComparison.with(context.platform());
+        notes.addIf(brokers.isEmpty(), "broker-settings-unreadable");
+        brokers.ifPresent(all -> all.forEach(broker -> notes.addAll(comparison.of(broker))));
         // Kafka 4.0 removed this setting together with the old versions of its requests
         notes.addIf(topics.stream().anyMatch(topic -> topic.configs().containsKey(FORMAT)), "old-clients");
         var old = topics.stream()
@@ -232,12 +234,6 @@ record LinkViews(LinkContext context, LinkRow link) {
         List<String> missing =
                 users.stream().filter(user -> !here.contains(user)).sorted().toList();
         notes.add("password-missing", missing.isEmpty() ? List.of() : List.of(Sentences.list(missing, MAX_USERS)));
-    }
-
-    private void brokers(List<List<SourceAdmin.BrokerSetting>> brokers, Report notes) {
-        var comparison = BrokerComparison.with(context.platform());
-        var found = brokers.stream().flatMap(broker -> comparison.of(broker).stream());
-        found.distinct().forEach(notes.findings()::add);
     }
 
     private void leftOut(SourceAdmin source, Report notes) {

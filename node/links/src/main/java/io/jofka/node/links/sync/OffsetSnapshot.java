@@ -39,8 +39,8 @@ record OffsetSnapshot(
         var offsets = admin.offsets(admin.groups(GroupSync.selection(source.link())), false);
         // between the two, so that the ends include the markers of all transactions that have committed the offsets
         var committing = admin.committingProducers(open.keySet());
-        Predicate<SourcePartition> unrelated =
-                one -> committing.containsKey(one) && context.hasMarkers(one, committing.get(one));
+        Predicate<SourcePartition> unrelated = one -> committing.containsKey(one)
+                && (committing.get(one).isEmpty() || context.hasMarkers(one, committing.get(one)));
         List<SourceTopic> topics = source.of(copies);
         Map<SourcePartition, Long> ends = admin.ends(topics, false);
         return ends.size() < SourceAdmin.partitions(topics).size()

@@ -293,7 +293,7 @@ public final class Promoter {
     }
 
     private void addChange(List<TopicCopy> copies, boolean isRehearsal, Report report) {
-        boolean isLast = copies.size() == context.copies(link).size();
+        boolean isLast = copies.size() == context.copies(link, _ -> true).size();
         report.change("Make these topics writable: %s.", TopicCopy.names(copies));
         report.addIf(isRehearsal, "rehearsal").addIf(isLast && !isRehearsal, "link-finished");
         report.addIf(!isLast && !isRehearsal && link.getAcls() && !link.getIsStandby(), "acls-held-back");

@@ -52,6 +52,13 @@ final class CopyMachineTest {
     }
 
     @Test
+    void aResponseFromALaterStartCountsAsOutOfRange() {
+        CopyMachine machine = new CopyMachine(0, Optional.empty());
+        assertThat(machine.fetched(ByteBuffer.allocate(0), 50, 50, 0, PLAIN), is(CopyStep.NOTHING));
+        assertThat(machine.request(), is(CopyMachine.FIND_START));
+    }
+
+    @Test
     void anOwnLogIsAdoptedIfTheSourceHasItsLastBatch() {
         CopyMachine machine = adopting();
         assertThat(machine.request(), is(9L));

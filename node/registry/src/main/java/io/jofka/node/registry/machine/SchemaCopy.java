@@ -31,7 +31,7 @@ public final class SchemaCopy {
     private static final Map<String, String> DEFAULTS = Map.of(
             "compatibility", "BACKWARD", "compatibilityPolicy", "STRICT", "normalize", "false", "mode", "READWRITE");
 
-    /** The first three only add. A link that adopts mirrors, and also replaces versions that were registered here. */
+    /** The first three only add. A link that adopts mirrors, and also replaces the versions and levels that were set here. */
     public enum Policy {
         IMPORT,
         RESTORE,
@@ -242,7 +242,7 @@ public final class SchemaCopy {
         SetConfig.Builder config = SetConfig.newBuilder();
         boolean isCopy = subject.isEmpty()
                 ? there.settings(subject).containsConfig(RegistryState.LEVEL)
-                : own.getOrigin().equals(source.origin());
+                : policy == Policy.LINK_ADOPTS || own.getOrigin().equals(source.origin());
         if (level.equals(unset) && (ownLevel.equals(unset) || !isCopy)) {
             return;
         } else if (!mirrors && !level.equals(ownLevel)) {

@@ -119,6 +119,16 @@ class SchemaCopyTest {
     }
 
     @Test
+    void onlyALinkThatAdoptsRemovesALevelThatWasSetHere() {
+        register(there, "a", "schema", "none");
+        setLevel(here, "a", "NONE");
+        var _ = copy(Policy.LINK_MIRRORS);
+        assertThat(here.state().settings("a").getConfigMap(), is(Map.of(RegistryState.LEVEL, "NONE")));
+        var _ = copy(Policy.LINK_ADOPTS);
+        assertThat(content(here), is(content(there)));
+    }
+
+    @Test
     void everyPolicyConvergesAndKeepsAllIdsAndAMirrorEqualsItsSource() {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
