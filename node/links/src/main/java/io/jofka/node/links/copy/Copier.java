@@ -4,6 +4,7 @@ import io.jofka.node.broker.replica.PartitionLeadership;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TokenBucket;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourceFetcher;
 import io.jofka.node.links.kafka.SourcePartition;
@@ -228,8 +229,8 @@ public final class Copier implements AutoCloseable {
         }
         problems.entrySet().stream()
                 .limit(Sentences.MAX_ITEMS)
-                .forEach(one -> next.addErrors(
-                        Sentences.withFullStop("Cannot copy " + Sentences.list(one.getValue()) + ": " + one.getKey())));
+                .forEach(one -> next.addErrors(GroupCalls.withFullStop(
+                        "Cannot copy " + Sentences.list(one.getValue()) + ": " + one.getKey())));
         compared.forEach((topic, numbers) -> next.putCompared(topic.toString(), numbers.build()));
         report = next.build();
     }

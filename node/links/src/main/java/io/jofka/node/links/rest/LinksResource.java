@@ -10,9 +10,9 @@ import io.jofka.api.model.LinkSpec;
 import io.jofka.api.model.Promotion;
 import io.jofka.api.model.PromotionSpec;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.proto.LinkRow;
-import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.sync.LinkService;
 import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.config.TopicConfigKeys;
@@ -208,7 +208,7 @@ public final class LinksResource {
                 ? Optional.of("A copy takes " + key + " from its source")
                 : TopicConfigKeys.table().problem(key, value);
         if (problem.isPresent()) {
-            throw ProblemException.at(Fault.INVALID_CONFIG, "/configs", Sentences.withFullStop(problem.get()));
+            throw ProblemException.at(Fault.INVALID_CONFIG, "/configs", GroupCalls.withFullStop(problem.get()));
         }
         return value;
     }

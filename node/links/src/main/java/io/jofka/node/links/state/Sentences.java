@@ -19,8 +19,4 @@ public final class Sentences {
         String first = items.stream().limit(max).map(String::valueOf).collect(Collectors.joining(", "));
         return items.size() > max ? first + " and " + (items.size() - max) + " more" : first;
     }
-
-    public static String withFullStop(String text) {
-        return text.endsWith(".") ? text : text + ".";
-    }
 }

@@ -4,11 +4,11 @@ import com.google.common.collect.Lists;
 import com.google.protobuf.Empty;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Report;
-import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.proto.LinkedTopicRow;
@@ -56,7 +56,7 @@ final class AclSync {
                                 LinkTable.parts(acls).forEach(some -> apply(context, step.adds(), some, key)));
             }
         } catch (ProblemException e) {
-            report.add("acl-copy-failed", "", Sentences.withFullStop(String.valueOf(e.getMessage())));
+            report.add("acl-copy-failed", "", GroupCalls.withFullStop(String.valueOf(e.getMessage())));
         }
         return report;
     }

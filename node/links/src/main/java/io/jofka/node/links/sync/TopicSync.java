@@ -8,6 +8,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.copy.OffsetPlan;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
 import io.jofka.node.links.proto.LinkRow;
@@ -83,7 +84,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
                 case Outcome.Ok<CreatedTopic>(CreatedTopic here) -> created.put(topic, here.id());
                 case Outcome.Rejected<CreatedTopic> no when no.fault() == Fault.TOPIC_ALREADY_EXISTS -> {}
                 case Outcome.Rejected<CreatedTopic> no ->
-                    errors.add("topic-failed", topic.name(), Sentences.withFullStop("created here: " + no.detail()));
+                    errors.add("topic-failed", topic.name(), GroupCalls.withFullStop("created here: " + no.detail()));
             }
         }
         return created;
@@ -180,7 +181,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     private static <T> void check(TopicCopy copy, CompletableFuture<TopicAdmin.AdminResult<T>> change, Report errors) {
         if (change.join().outcomes().getFirst() instanceof Outcome.Rejected<T> no
                 && no.fault() != Fault.PRECONDITION_FAILED) {
-            errors.add("topic-failed", copy.name(), Sentences.withFullStop("changed here: " + no.detail()));
+            errors.add("topic-failed", copy.name(), GroupCalls.withFullStop("changed here: " + no.detail()));
         }
     }
 

@@ -34,7 +34,7 @@ public final class UnknownSchemas {
         for (LinkRow link : LinkRows.links(context.image())) {
             boolean follows = link.getRegistry()
                     && !link.getPaused()
-                    && !context.copies(link).isEmpty();
+                    && !context.copies(link, _ -> true).isEmpty();
             if (follows && Uninterruptibles.tryLockUninterruptibly(lock, MAX_WAIT)) {
                 try {
                     if (!failedMs.containsKey(link.getName())
