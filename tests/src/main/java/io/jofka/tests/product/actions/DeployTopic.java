@@ -22,14 +22,14 @@ final class DeployTopic extends Action {
         Optional<SiteLink> link = SiteLink.of(world);
         if (link.filter(running -> running.hasPromoted() && !running.adopts()).isPresent()) {
             link.get().catchUp();
-            world.at(world.other(), () -> deploy(world));
+            world.at(world.other(), () -> deploy(world, link));
         } else if (link.isEmpty() && FormerSite.of(world).isPresent()) {
             world.sites().forEach(Site::settle);
-            deploy(world);
+            deploy(world, link);
         }
     }
 
-    private static void deploy(World world) {
+    private static void deploy(World world, Optional<SiteLink> link) {
         String name = SiteLink.PASSING + world.nextId();
         TopicFacts topic = PlainTopics.create(world, name, 1);
         world.at(world.other(), () -> PlainTopics.create(world, name, 1));
@@ -44,7 +44,10 @@ final class DeployTopic extends Action {
                                 .asText()
                                 .equals("planned"));
         PlainTopics.post(world, topic, 0, Rule.MOVED);
+        // a round that still sees the topic at the source would copy it as soon as it is deleted here
+        link.ifPresent(running -> running.awaitStateOfRound(name, "skipped"));
         PlainTopics.delete(world.other(), name);
+        link.ifPresent(running -> running.awaitStateOfRound(name, ""));
         PlainTopics.delete(world.site(), name);
     }
 }

@@ -36,6 +36,11 @@ public final class TopicFacts {
     private int partitions;
     private Cleanup cleanup;
 
+    /** After so many records, a restore has left a gap. It has no timestamp, so it ages from the time of the restore. */
+    private int restoredCount = Integer.MAX_VALUE;
+
+    private long restoredMs;
+
     public TopicFacts(String name, int partitions, Cleanup cleanup, InstantSource calendar) {
         this.name = name;
         this.partitions = partitions;
@@ -57,6 +62,8 @@ public final class TopicFacts {
             }
         }
         copy.truncatedBefore.putAll(truncatedBefore);
+        copy.restoredCount = copy.records.size();
+        copy.restoredMs = calendar.millis();
         return copy;
     }
 
@@ -258,7 +265,9 @@ public final class TopicFacts {
                         .mapToLong(other -> Math.max(other.timestampMs(), other.transaction.endedMs()))
                         .max()
                         .orElseThrow();
-        return cleanup.hasExpired(quietMs)
+        boolean waitsForGap =
+                records.indexOf(record) >= restoredCount && !cleanup.hasExpired(calendar.millis() - restoredMs);
+        return (cleanup.hasExpired(quietMs) && !waitsForGap)
                 || (cleanup.compacts()
                         && quietMs > COMPACTION_LAG.toMillis()
                         && (record.key() == null

@@ -159,7 +159,10 @@ public final class SiteLink {
     public JsonNode promote(Map<String, Object> spec) {
         JsonNode promotion = insist(Request.post(path() + "/promote?waitMs=10000", spec), "promoted already");
         if (!spec.containsKey("rehearsal") && !spec.containsKey("groups")) {
-            promoted.addAll(promotion.path("topics").findValuesAsText("name"));
+            // a passing topic is deleted at once, and then no longer counts as promoted
+            promotion.path("topics").findValuesAsText("name").stream()
+                    .filter(name -> !name.startsWith(PASSING))
+                    .forEach(promoted::add);
         }
         return promotion;
     }
@@ -174,6 +177,15 @@ public final class SiteLink {
                 Rule.COPIED,
                 () -> name + " does not become " + states + ": " + status(),
                 () -> topic(status(), name).path("state").asText().matches(states));
+    }
+
+    /** The same for the last round of the link, which can have an older view of the source than the status. */
+    public void awaitStateOfRound(String name, String states) {
+        Supplier<JsonNode> stored = () -> target.api().get("/links").at("/items/0");
+        target.eventually(
+                Rule.COPIED,
+                () -> name + " does not become " + states + ": " + stored.get(),
+                () -> topic(stored.get(), name).path("state").asText().matches(states));
     }
 
     /** Heals both sites, and checks that all copies, offsets, ACLs and schemas come to equal those of the source. */
