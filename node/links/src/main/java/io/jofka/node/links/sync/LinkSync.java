@@ -330,8 +330,8 @@ public final class LinkSync implements AutoCloseable {
 
     /** A failover must name what was not copied before the source was lost. Changing texts are stored only now and then. */
     private void storeFindings(Report found) {
-        List<String> errors = cut(found.errors());
-        List<String> notes = cut(found.notes());
+        List<String> errors = Lists.transform(found.errors(), text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."));
+        List<String> notes = Lists.transform(found.notes(), text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."));
         ProgressRow stored = LinkRows.progress(context.image(), name);
         long nowMs = context.wallMs();
         boolean isEqual = errors.equals(stored.getErrorsList()) && notes.equals(stored.getNotesList());
@@ -345,10 +345,6 @@ public final class LinkSync implements AutoCloseable {
                     .addAllNotes(notes));
             errorsStoredMs = nowMs;
         }
-    }
-
-    private static List<String> cut(List<String> texts) {
-        return Lists.transform(texts, text -> Ascii.truncate(text, MAX_ERROR_CHARS, "..."));
     }
 
     private void update(BiFunction<ClusterImage, ProgressRow.Builder, ProgressRow.Builder> change) {

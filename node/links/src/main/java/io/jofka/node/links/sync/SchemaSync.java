@@ -68,8 +68,8 @@ final class SchemaSync {
             subjects.add(RegistryState.GLOBAL);
             subjects.forEach(subject -> read(reader, here, subject, content));
             // a subject may also be missing from the list for lack of rights
-            var unlisted = here.copiedFrom(link.getSourceClusterId()).filter(name -> !subjects.contains(name));
-            for (String subject : unlisted.toList()) {
+            var own = link.getAdopt() ? here.subjects("") : here.copiedFrom(link.getSourceClusterId());
+            for (String subject : own.filter(name -> !subjects.contains(name)).toList()) {
                 try {
                     read(reader, here, subject, content);
                     subjects.add(subject);

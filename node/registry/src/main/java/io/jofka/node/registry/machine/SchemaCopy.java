@@ -104,6 +104,7 @@ public final class SchemaCopy {
     /** By the names of the selected subjects. */
     private final Map<String, Boolean> revives = new TreeMap<>();
 
+    private final boolean isLink;
     private final boolean isIntact;
     private final boolean mirrors;
     private RegistryState here;
@@ -114,9 +115,10 @@ public final class SchemaCopy {
         this.there = source.state();
         this.policy = policy;
         this.maxBytes = maxBytes;
+        this.isLink = policy != Policy.IMPORT && policy != Policy.RESTORE;
         this.findings = new ArrayList<>(source.unread());
         // a source that has lost its data has not issued the copied ids, or gives them to other schemas
-        this.isIntact = !isLink()
+        this.isIntact = !isLink
                 || here.subjects("")
                         .flatMap(subject -> here.versions(subject, true))
                         .filter(this::isCopy)
@@ -124,7 +126,7 @@ public final class SchemaCopy {
                         .allMatch(id -> there.schema(id)
                                 .map(schema -> SchemaIdentity.areEqual(schema, here.requireSchema(id)))
                                 .orElse(id <= there.maxId()));
-        this.mirrors = isLink() && isIntact && policy != Policy.LINK_ADDS;
+        this.mirrors = isLink && isIntact && policy != Policy.LINK_ADDS;
     }
 
     /** @param maxBytes the size up to which this registry may grow */
@@ -138,7 +140,7 @@ public final class SchemaCopy {
         copy.reserve(scope.maxId(), List.of());
         for (Subject subject : scope.subjects()) {
             copy.there.versions(subject.there(), true).forEach(version -> copy.copyVersion(subject.here(), version));
-            if (copy.isLink()) {
+            if (copy.isLink) {
                 copy.followDeletions(subject.here());
                 copy.followLevel(subject.here());
             } else {
@@ -148,12 +150,8 @@ public final class SchemaCopy {
         return new Plan(copy.changes, copy.findings, copy.here);
     }
 
-    private boolean isLink() {
-        return policy != Policy.IMPORT && policy != Policy.RESTORE;
-    }
-
     private boolean isCopy(StoredVersion version) {
-        return isLink() && version.getOrigin().equals(source.origin());
+        return isLink && version.getOrigin().equals(source.origin());
     }
 
     private void reserve(int maxId, List<Map.Entry<Integer, RetiredId>> retired) {
@@ -179,16 +177,16 @@ public final class SchemaCopy {
         StoredVersion own = here.version(subject, version.getNumber(), true).orElse(null);
         if (own == null || own.getId() != id) {
             reserve(there.maxId(), List.of());
-            if (own != null && isLink()) {
+            if (own != null && isLink) {
                 makeRoom(subject, own, id);
             }
             change("Add " + what + " with the id " + id + ".", addition(subject, wanted));
         } else if (own.getDeleted() != version.getDeleted()
-                && (isLink() ? mirrors : own.getDeleted() && revives.getOrDefault(subject, false))) {
+                && (isLink ? mirrors : own.getDeleted() && revives.getOrDefault(subject, false))) {
             change((own.getDeleted() ? "Undelete " : "Soft-delete ") + what + ".", addition(subject, wanted));
         } else {
             // also compares the schemas
-            boolean marks = isLink() && (own.getOrigin().isEmpty() || policy == Policy.LINK_ADOPTS);
+            boolean marks = isLink && (own.getOrigin().isEmpty() || policy == Policy.LINK_ADOPTS);
             StoredVersion marked = own.toBuilder().setOrigin(source.origin()).build();
             change("Mark " + what + " as a copy.", addition(subject, marks ? marked : own));
             if (own.getDeleted() != version.getDeleted() && revives.containsKey(subject)) {
@@ -220,12 +218,15 @@ public final class SchemaCopy {
     }
 
     private void followDeletions(String subject) {
-        for (var own : here.versions(subject, true).filter(this::isCopy).toList()) {
+        for (var own : here.versions(subject, true).toList()) {
             if (there.version(subject, own.getNumber(), true).isPresent()
+                    || (!isCopy(own) && (policy != Policy.LINK_ADOPTS || own.getDeleted()))
                     || subject.equals(RegistryState.lost(subject, own.getId()))) {
                 continue;
             }
-            if (mirrors && source.unread().stream().map(Finding::subject).noneMatch(subject::equals)) {
+            if (mirrors
+                    && isCopy(own)
+                    && source.unread().stream().map(Finding::subject).noneMatch(subject::equals)) {
                 move(subject, own, true);
             } else {
                 keep(subject, "version " + own.getNumber() + " of " + subject + " exists here, but not");
@@ -242,7 +243,8 @@ public final class SchemaCopy {
         SetConfig.Builder config = SetConfig.newBuilder();
         boolean isCopy = subject.isEmpty()
                 ? there.settings(subject).containsConfig(RegistryState.LEVEL)
-                : policy == Policy.LINK_ADOPTS || own.getOrigin().equals(source.origin());
+                : (policy == Policy.LINK_ADOPTS && there.hasVersions(subject, true))
+                        || own.getOrigin().equals(source.origin());
         if (level.equals(unset) && (ownLevel.equals(unset) || !isCopy)) {
             return;
         } else if (!mirrors && !level.equals(ownLevel)) {

@@ -129,6 +129,19 @@ class SchemaCopyTest {
     }
 
     @Test
+    void aLinkThatAdoptsKeepsAndNamesASubjectThatTheSourceLacks() {
+        register(here, "a", "schema", "none");
+        setLevel(here, "a", "NONE");
+        List<String> before = content(here);
+        assertThat(
+                copy(Policy.LINK_ADOPTS).findings().stream()
+                        .map(Finding::subject)
+                        .toList(),
+                is(List.of("a")));
+        assertThat(content(here), is(before));
+    }
+
+    @Test
     void everyPolicyConvergesAndKeepsAllIdsAndAMirrorEqualsItsSource() {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
