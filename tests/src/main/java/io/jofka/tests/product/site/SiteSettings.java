@@ -15,7 +15,7 @@ final class SiteSettings {
         jofka.groups.expiry-interval=300ms
         jofka.groups.partitions=2
         jofka.links.sync-interval=200ms
-            jofka.log.checkpoint-interval=1s
+        jofka.log.checkpoint-interval=1s
         jofka.log.compaction-interval=100ms
         jofka.log.journal-size=4MiB
         jofka.log.retention-interval=100ms

@@ -239,8 +239,13 @@ public final class SiteLink {
         names.removeAll(promoted);
         for (String name : names) {
             String state = topic(status, name).path("state").asText();
+            // a link creates a topic before it marks it as a copy, and after a promotion it takes no topic that exists
+            boolean mayBeNewCopy = state.equals("skipped")
+                    && hasPromoted()
+                    && comparison.copy().offsets(name, "latest").stream().allMatch(end -> end == 0);
             Rule.COPIED.check(
-                    adopts || !state.matches("diverged|skipped"), () -> "without a reason, the status is " + status);
+                    adopts || mayBeNewCopy || !state.matches("diverged|skipped"),
+                    () -> "without a reason, the status is " + status);
             boolean isStopped = state.matches("diverged|source-gone|stale");
             Request reset = Request.post(path() + "/reset", Map.of("topics", List.of(name)));
             // a reset is rejected if the source lacks the topic, or groups of this site have offsets in it
