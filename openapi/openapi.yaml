@@ -3605,6 +3605,17 @@ paths:
         '200': {description: The node is alive, content: {application/json: {schema: {$ref: '#/components/schemas/HealthReport'}}}}
         '503': {description: The node must be restarted, content: {application/json: {schema: {$ref: '#/components/schemas/HealthReport'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /health/stoppable:
+    get:
+      operationId: getStoppable
+      x-right: none
+      security: []
+      tags: [Standard]
+      summary: Check before a planned restart
+      responses:
+        '200': {description: A restart need not wait for other nodes, content: {application/json: {schema: {$ref: '#/components/schemas/HealthReport'}}}}
+        '503': {description: The cluster needs this node until others have started or caught up, content: {application/json: {schema: {$ref: '#/components/schemas/HealthReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /metrics:
     get:
       operationId: getMetrics

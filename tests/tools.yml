@@ -1,8 +1,11 @@
 # Programs that only tests use; tests/prepare installs them.
 channels: [conda-forge]
 dependencies:
+  - etcd
   - go-nocgo
   - kubernetes-client
+  - kubernetes-helm
+  - kubernetes-server
   - librdkafka=2.14
   - minio-server
   - nginx

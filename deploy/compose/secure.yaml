@@ -15,16 +15,39 @@ services:
   certificates:
     image: ${JOFKA_IMAGE:-jofka}
     user: "0:0"
-    entrypoint: ["bash", "-euc"]
-    command:
+    working_dir: /authority
+    # its arguments go to "jofka certs": docker compose run --rm certificates --renew
+    entrypoint:
+      - bash
+      - -euc
       - |
-        jofka certs security 1=node1 2=node2 3=node3 --cluster '${JOFKA_CLUSTER_ID:-compose}' --admin
+        single=/var/lib/jofka/security
+        chown 10001:0 /var/lib/jofka
+        if [ ! -f security/ca.crt ] && [ -f $$single/ca.crt ]; then
+          echo "The cluster keeps the authority and the password of the single node."
+          rm -rf taken && cp -r $$single taken && mv -T taken security
+        fi
+        if [ ! -f security/ca.crt ] && [ -f /node-1/ca.crt ]; then
+          echo "The volume authority is empty, so the nodes keep their certificates, and these cannot be renewed."
+          [ "$$*" = --admin ]
+          exit
+        fi
+        jofka certs security 1=node1 2=node2 3=node3 --cluster '${JOFKA_CLUSTER_ID:-compose}' --admin "$$@"
+        if [ "$$(md5sum <security/ca.p12)" = "$$(md5sum <$$single/ca.p12)" ]; then rm -f $$single/ca.p12 $$single/ca.password; fi 2>/dev/null
         for node in node-1 node-2 node-3; do
           cp -r security/$$node security/ca.crt security/users security/admin.password /$$node/
           if [ -f security/protect-typed-topics ]; then echo true; else echo false; fi >/$$node/protect-typed-topics
+          printf '%s\n' server=https://localhost:8080 ca=ca.crt user=admin password-file=admin.password >/$$node/profile
           chown -R 10001:0 /$$node
         done
-    volumes: ["authority:/var/lib/jofka", "security1:/node-1", "security2:/node-2", "security3:/node-3"]
+      - certificates
+    command: [--admin]
+    volumes:
+      - authority:/authority
+      - ${FIRST_VOLUME:-node1}:/var/lib/jofka
+      - security1:/node-1
+      - security2:/node-2
+      - security3:/node-3
   node1:
     <<: *node
     environment:

@@ -22,6 +22,8 @@ run_cli() {
   # shellcheck disable=SC2046
   set -- $(collector '') "$tier" -Xms16m -Xmx512m --enable-native-access=ALL-UNNAMED \
       "-Djofka.terminal=$terminal" -cp "$cli/jofka-cli.jar" io.jofka.cli.Main "$@"
+  # the image has this link, which leads to a file if its node is secure
+  [ ! -r "$home/default-profile" ] || set -- "-Djofka.default-profile=$(readlink -f "$home/default-profile")" "$@"
   if [ -n "$native" ]; then
     set -- "-Djava.library.path=$native" -Dorg.xerial.snappy.use.systemlib=true "-DZstdNativePath=$native/libzstd-jni.so" "$@"
   fi

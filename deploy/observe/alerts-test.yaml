@@ -28,6 +28,38 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing", severity="critical"})', eval_time: 5m, exp_samples: [{labels: '{alertname="JofkaClusterDown", job="jofka"}', value: 1}]}
 
+  - name: one pod has vanished
+    interval: 30s
+    input_series:
+      - {series: 'up{job="jofka", instance="a"}', values: '1x20'}
+      - {series: 'up{job="jofka", instance="b"}', values: '1 1 stale'}
+      - {series: 'jofka_node_fenced{job="jofka", instance="a", node_id="0"}', values: '0x20'}
+      - {series: 'jofka_node_fenced{job="jofka", instance="a", node_id="1"}', values: '0 0 1x18'}
+      - {series: 'up{job="jofka-2", instance="c"}', values: '1x20'}
+      - {series: 'up{job="jofka-2", instance="d"}', values: '1 1 0x18'}
+      - {series: 'jofka_node_fenced{job="jofka-2", instance="c", node_id="1"}', values: '0 0 1x18'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: JofkaNodeDown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: jofka, node_id: "1"}
+            exp_annotations:
+              summary: Node 1 does not respond
+              description: Other nodes lead its partitions. Start it again before a second one fails.
+          - exp_labels: {severity: warning, job: jofka-2, instance: d}
+            exp_annotations:
+              summary: Node d does not respond
+              description: Other nodes lead its partitions. Start it again before a second one fails.
+
+  - name: all pods of a cluster have vanished, and those of another have new addresses
+    interval: 30s
+    input_series:
+      - {series: 'up{job="jofka", instance="a"}', values: '1 1 stale'}
+      - {series: 'up{job="jofka-2", instance="b"}', values: '1 1 stale'}
+      - {series: 'up{job="jofka-2", instance="c"}', values: '_ _ _ 1x120'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 1h, exp_samples: [{labels: '{alertname="JofkaClusterDown", job="jofka"}', value: 1}]}
+
   - name: partitions have one replica for longer than it takes to add more
     interval: 30s
     input_series:

@@ -4,20 +4,25 @@ groups:
   - name: jofka
     rules:
       - alert: JofkaNodeDown
-        expr: up{job=~"jofka.*"} == 0
+        # a pod that is pending has no address, so only the controller knows of it
+        expr: >-
+          up{job=~"jofka.*"} == 0
+          or (max by (job, node_id) (jofka_node_fenced) == 1 unless on (job) up == 0)
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Node {{ $labels.instance }} does not respond"
+          summary: "Node {{ or $labels.instance $labels.node_id }} does not respond"
           description: Other nodes lead its partitions. Start it again before a second one fails.
 
       - alert: JofkaClusterDown
-        expr: max by (job) (up{job=~"jofka.*"}) == 0
+        # a job whose targets have all vanished counts as down for three days
+        expr: >-
+          (max by (job) (up{job=~"jofka.*"}) or 0 * max by (job) (last_over_time(up{job=~"jofka.*"}[3d]))) == 0
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "No node of {{ $labels.job }} responds"
-          description: The cluster is down, or Prometheus cannot reach it or log in. No other alert can fire.
+          description: The cluster is down, its pods are gone, or Prometheus cannot reach it or log in. No other alert can fire.
 
       - alert: JofkaNoActiveController
         expr: sum by (job) (jofka_controller_active) == 0
@@ -69,7 +74,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} nodes whose loss it would not survive"
-          description: The command "jofka node resilience" names the reasons and their repairs.
+          description: The command "jofka node resilience" names the reasons, and with --repair it repairs the topics.
 
       - alert: JofkaVotersDifferFromSettings
         expr: jofka_controller_voters_mismatch > 0

@@ -5,6 +5,3 @@ resources:
   - services.yaml
   - network-policy.yaml
   - disruption-budget.yaml
-images:
-  - name: jofka
-    newTag: 0.1.0

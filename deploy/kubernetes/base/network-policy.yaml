@@ -1,12 +1,13 @@
-# Only nodes reach the internal ports; traffic there is neither encrypted nor authenticated.
+# Rendered from deploy/helm/jofka; do not edit.
+# A rule without "from" admits everybody. Only nodes reach the internal ports. Not every network enforces such policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: jofka
-  labels: {app.kubernetes.io/name: jofka}
+  labels: {app.kubernetes.io/name: "jofka"}
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: jofka}
+    matchLabels: {app.kubernetes.io/name: "jofka"}
   policyTypes: [Ingress]
   ingress:
     - ports:
@@ -14,7 +15,7 @@ spec:
         - {port: kafka}
     - from:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: jofka}
+            matchLabels: {app.kubernetes.io/name: "jofka"}
       ports:
         - {port: peer}
         - {port: peer-bulk}

@@ -2,8 +2,4 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
-  - patch: |
-      - {op: remove, path: /spec/template/spec/securityContext/runAsUser}
-      - {op: remove, path: /spec/template/spec/securityContext/runAsGroup}
-      - {op: remove, path: /spec/template/spec/securityContext/fsGroup}
-    target: {kind: StatefulSet, name: jofka}
+  - path: patch.yaml

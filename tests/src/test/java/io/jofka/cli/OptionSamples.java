@@ -166,6 +166,7 @@ final class OptionSamples {
             Map.entry("queue redrive --include-cancelled", "JobsIT"),
             Map.entry("queue reset --include-cancelled", "JobsIT"),
             Map.entry("node resilience --within", "GrowthIT"),
+            Map.entry("node resilience --repair", "GrowthIT"),
             Map.entry("link create", "LinkCommandsIT"),
             Map.entry("link update", "LinkCommandsIT"),
             Map.entry("link promote", "LinkCommandsIT"),

@@ -3,7 +3,6 @@ package io.jofka.node.boot;
 import io.jofka.api.TextFiles;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -27,6 +26,7 @@ public final class CertificateCommand {
 
         Creates a certificate authority in FOLDER, and for each node a folder for its setting jofka.tls.dir.
         What exists is kept, unless it lacks a name. Certificates are valid for a year.
+        A folder that has had an authority never gets a new one: it needs its files ca.p12 and ca.password.
 
           NODE          id of a node, with the host names and addresses at which clients reach it:
                         1=kafka-1.example.com,10.0.0.5 (localhost, 127.0.0.1 and ::1 are always added)
@@ -133,7 +133,7 @@ public final class CertificateCommand {
     }
 
     private static void create(Options options, PrintStream out) throws IOException, GeneralSecurityException {
-        if (options.change() != Change.ADD && !Files.exists(options.directory().resolve("ca.p12"))) {
+        if (options.change() != Change.ADD && !CertificateDirectory.hasAuthority(options.directory())) {
             throw new IllegalArgumentException(
                     options.directory() + " has no certificate authority (ca.p12); a new one would not be trusted");
         }
@@ -150,7 +150,8 @@ public final class CertificateCommand {
         }
         if (options.change() == Change.REPLACE_AUTHORITY) {
             // a node that was left out would be refused by the others
-            certificates.nodes().forEach(node -> options.nodes().putIfAbsent(node, List.of()));
+            CertificateDirectory.nodes(options.directory())
+                    .forEach(node -> options.nodes().putIfAbsent(node, List.of()));
             out.println(
                     switch (certificates.replaceAuthority(options.nodes())) {
                         case BOTH_TRUSTED ->

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * authority is being replaced, {@code ca.crt} has two certificates, and {@code next-ca.p12} is the next authority until
  * it issues certificates.
  */
-final class CertificateDirectory {
+public final class CertificateDirectory {
     private static final List<String> LOCAL_NAMES = List.of("localhost", "127.0.0.1", "::1");
     private static final int AUTHORITY_DAYS = 3650;
     private static final int NODE_DAYS = 365;
@@ -63,10 +63,9 @@ final class CertificateDirectory {
     private final Path directory;
     private final String cluster;
     private final Instant now;
-    private Issued authority;
 
     /**
-     * Opens the authority, or creates it if the folder has none.
+     * Creates the authority if the folder has never had one.
      *
      * @param cluster empty for the one that the folder has issued certificates for
      */
@@ -75,17 +74,40 @@ final class CertificateDirectory {
         this.now = now;
         createDirectory(directory);
         this.cluster = cluster.isEmpty() ? storedCluster() : cluster;
-        if (Files.exists(directory.resolve(CURRENT))) {
-            authority = read(directory.resolve(CURRENT), directory.resolve(PASSWORD));
-        } else {
-            authority = newAuthority();
-            trust(List.of(authority.certificate()));
-            write(directory.resolve(CURRENT), store(authority, password(directory.resolve(PASSWORD)), List.of()));
+        if (!hasAuthority(directory)) {
+            write(directory.resolve(CURRENT), store(newAuthority(), password(directory.resolve(PASSWORD)), List.of()));
+        }
+        if (!Files.exists(directory.resolve(TRUSTED)) && hasKey(directory)) {
+            trust(List.of(authority().certificate()));
         }
     }
 
+    /** Whether the folder has the key of its authority, which operators keep away from the nodes. */
+    public static boolean hasKey(Path directory) {
+        return Files.exists(directory.resolve(CURRENT)) && Files.exists(directory.resolve(PASSWORD));
+    }
+
+    /** Whether certificates have been issued from this folder, or from the one that it is a copy of. */
+    public static boolean hasAuthority(Path directory) throws IOException {
+        return Files.exists(directory.resolve(TRUSTED))
+                || Files.exists(directory.resolve(CURRENT))
+                || !nodes(directory).isEmpty();
+    }
+
+    private Issued authority() throws IOException, GeneralSecurityException {
+        if (!hasKey(directory)) {
+            throw new GeneralSecurityException(
+                    directory + " lacks the key of its certificate authority. Put " + CURRENT + " and " + PASSWORD
+                            + " back, or run the command where they are. Nobody would trust a new authority.");
+        }
+        return read(directory.resolve(CURRENT), directory.resolve(PASSWORD));
+    }
+
     /** The ids of the nodes that have a certificate. */
-    SortedSet<Integer> nodes() throws IOException {
+    public static SortedSet<Integer> nodes(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return new TreeSet<>();
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(own -> Files.exists(own.resolve(NODE_KEYS)))
                     .map(own -> String.valueOf(own.getFileName()))
@@ -103,18 +125,15 @@ final class CertificateDirectory {
     /** That of the nodes' certificates or, if they have been moved away, of the authority's name. */
     private String storedCluster() throws IOException, GeneralSecurityException {
         Set<String> clusters = new TreeSet<>();
-        for (int node : nodes()) {
+        for (int node : nodes(directory)) {
             clusters.addAll(clusters(certificate(node)));
         }
         if (clusters.size() > 1) {
             throw new IllegalArgumentException(
                     directory + " has certificates for the clusters " + clusters + "; choose one with --cluster");
         }
-        if (clusters.isEmpty() && Files.exists(directory.resolve(CURRENT))) {
-            String name = read(directory.resolve(CURRENT), directory.resolve(PASSWORD))
-                    .certificate()
-                    .getSubjectX500Principal()
-                    .getName();
+        if (clusters.isEmpty() && hasKey(directory)) {
+            String name = authority().certificate().getSubjectX500Principal().getName();
             return name.substring(name.lastIndexOf(' ') + 1);
         }
         return clusters.stream().findFirst().orElse("jofka");
@@ -133,7 +152,7 @@ final class CertificateDirectory {
     }
 
     private static Issued read(Path file, Path passwordFile) throws IOException, GeneralSecurityException {
-        char[] password = password(passwordFile);
+        char[] password = Files.readString(passwordFile).strip().toCharArray();
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(new ByteArrayInputStream(Files.readAllBytes(file)), password);
         if (store.getKey(ENTRY, password) instanceof PrivateKey key
@@ -174,11 +193,15 @@ final class CertificateDirectory {
      * @param nodes all nodes, with their names as in {@link #addNode}
      */
     Replacement replaceAuthority(Map<Integer, List<String>> nodes) throws IOException, GeneralSecurityException {
+        Issued authority = authority();
         Path next = directory.resolve("next-ca.p12");
         if (Files.exists(next)) {
-            authority = read(next, directory.resolve(PASSWORD));
+            Issued issuer = read(next, directory.resolve(PASSWORD));
             for (Map.Entry<Integer, List<String>> node : nodes.entrySet()) {
-                addNode(node.getKey(), node.getValue(), true);
+                issue(
+                        issuer,
+                        node.getKey(),
+                        node.getValue().isEmpty() ? names(certificate(node.getKey())) : node.getValue());
             }
             Files.move(next, directory.resolve(CURRENT), StandardCopyOption.ATOMIC_MOVE);
             return Replacement.NEW_IN_USE;
@@ -211,8 +234,7 @@ final class CertificateDirectory {
      * @param renew replaces the certificate that the node has
      */
     boolean addNode(int id, List<String> names, boolean renew) throws IOException, GeneralSecurityException {
-        Path own = directory.resolve("node-" + id);
-        Path store = own.resolve(NODE_KEYS);
+        Path store = directory.resolve("node-" + id).resolve(NODE_KEYS);
         List<String> more = new ArrayList<>(names);
         if (Files.exists(store) && (!renew || names.isEmpty())) {
             X509Certificate before = certificate(id);
@@ -221,10 +243,15 @@ final class CertificateDirectory {
             }
             more.addAll(0, names(before));
         }
-        createDirectory(own);
-        Issued issued = new CertificateIssuer(authority).issue("node-" + id, names(id, more), validity(NODE_DAYS));
-        write(store, store(issued, password(own.resolve(NODE_PASSWORD)), trusted()));
+        issue(authority(), id, more);
         return true;
+    }
+
+    private void issue(Issued issuer, int id, List<String> names) throws IOException, GeneralSecurityException {
+        Path own = directory.resolve("node-" + id);
+        createDirectory(own);
+        Issued issued = new CertificateIssuer(issuer).issue("node-" + id, names(id, names), validity(NODE_DAYS));
+        write(own.resolve(NODE_KEYS), store(issued, password(own.resolve(NODE_PASSWORD)), trusted()));
     }
 
     /** Creates a file with the key and the certificate of a user. Returns false if there is one. */
@@ -233,7 +260,7 @@ final class CertificateDirectory {
         if (Files.exists(file) && !renew) {
             return false;
         }
-        Issued issued = new CertificateIssuer(authority).issue(name, Names.NONE, validity(USER_DAYS));
+        Issued issued = new CertificateIssuer(authority()).issue(name, Names.NONE, validity(USER_DAYS));
         write(
                 file,
                 (pem("PRIVATE KEY", issued.key().getEncoded()) + pem(issued.certificate()))

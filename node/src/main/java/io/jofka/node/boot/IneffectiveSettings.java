@@ -57,7 +57,7 @@ final class IneffectiveSettings {
                 warnings.add(given + " has no effect: set " + name + ", or the environment variable "
                         + SettingKeyCheck.environmentName(name) + ", to a value");
             }
-            if (KafkaBrokerKeys.isSecurity(name) || name.equals(NodeConfigKeys.SECURITY_MODE)) {
+            if (KafkaBrokerKeys.isSecurity(name) || NodeConfigKeys.SECURITY.contains(name)) {
                 unprotected.add(given);
             }
         }
@@ -120,7 +120,7 @@ final class IneffectiveSettings {
                 || NodeConfigKeys.table()
                         .key(name)
                         .filter(key -> key.effect() == ConfigKey.Effect.HONOURED)
-                        .filter(_ -> !name.equals(NodeConfigKeys.SECURITY_MODE))
+                        .filter(_ -> !NodeConfigKeys.SECURITY.contains(name))
                         .isPresent();
     }
 

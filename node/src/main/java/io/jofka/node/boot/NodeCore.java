@@ -41,10 +41,8 @@ import io.jofka.node.rest.StartingFilter;
 import io.jofka.node.rest.TransportFaults;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
-import io.jofka.node.rest.data.exchange.GzipDecoding;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.transport.ConnectionGuard;
-import io.jofka.node.rest.transport.Transport;
 import io.jofka.node.server.Beans;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
@@ -99,6 +97,7 @@ final class NodeCore implements AutoCloseable {
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ProblemWriter problems;
     private final CorsFilter cors;
+    private final RestListener rest;
     private final RequestIds requestIds;
     private final LivePlane live;
     private final DemoLoads demo;
@@ -143,6 +142,8 @@ final class NodeCore implements AutoCloseable {
         problems = new ProblemWriter(nodeId, requestIds);
         writes = new ShutdownFilter(problems, clock);
         cors = new CorsFilter(NodeConfigFactory.allowedOrigins(settings));
+        rest = new RestListener(
+                settings, connections, new TransportFaults(problems, requestIds, cors), tls.forClients());
         ClusterSettings cluster = ClusterSettings.of(settings);
         alone = cluster.isAlone(nodeId);
         peers = alone ? null : peerNetwork(cluster, opened);
@@ -338,14 +339,7 @@ final class NodeCore implements AutoCloseable {
 
     /** Applies what the HTTP server needs beyond its configuration. */
     void customise(WebServerConfig.Builder server) {
-        new Transport(
-                        NodeConfigFactory.transport(settings),
-                        connections,
-                        new TransportFaults(problems, requestIds, cors).handlers())
-                .harden(server);
-        server.contentEncoding(GzipDecoding.context(platform.data().limits()));
-        boolean all = AccessSettings.policy(settings).acceptsAllClients();
-        tls.forClients().ifPresent(keys -> Transport.encrypt(server, all ? keys.serverWithPlaintext() : keys.server()));
+        rest.customise(server, platform.data());
     }
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
@@ -368,12 +362,7 @@ final class NodeCore implements AutoCloseable {
      * accepts Kafka clients. Returns what the listeners advertise, REST first.
      */
     List<Advertised> open(int restPort) {
-        if (restPort <= 0) {
-            // the web server only logs that it cannot listen
-            throw new StartFailure(
-                    "REST port " + settings.text("server.port") + " is already in use. Set server.port to use another.",
-                    null);
-        }
+        rest.open(restPort);
         try {
             if (peers != null) {
                 openPeerPort(peers);
@@ -391,7 +380,7 @@ final class NodeCore implements AutoCloseable {
             controllers.found();
             DeletedLogs.remove(metadata, directory);
             RecoveredLogs.report(metadata, platform.nodeId(), directory.list());
-            access.createFirstUsers();
+            access.start();
             broker.start().get();
             features.forEach(NodeFeature::start);
             platform.data().streams().start();
@@ -472,6 +461,7 @@ final class NodeCore implements AutoCloseable {
 
     @Override
     public void close() {
+        stop.step("REST on ::1", rest::close);
         stop.step("record streams", platform.data().streams()::close);
         features.reversed().forEach(feature -> stop.step(feature.getClass().getSimpleName(), feature::close));
         stop.step("Kafka listener", () -> kafka.stop(DRAIN_MS));

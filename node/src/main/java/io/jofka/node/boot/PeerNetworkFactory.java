@@ -18,7 +18,7 @@ final class PeerNetworkFactory {
     /** Name under which nodes register their internal port. */
     static final String ENDPOINT = "peer";
 
-    private static final String TLS = "jofka.peer.tls";
+    static final String TLS = "jofka.peer.tls";
 
     private PeerNetworkFactory() {}
 
@@ -56,7 +56,16 @@ final class PeerNetworkFactory {
             throw new StartFailure(TLS + "=" + mode + " needs the setting jofka.tls.dir.", null);
         }
         try {
-            return Optional.of(new PeerTls(keys.get(), clusterId, mode.equals("true")));
+            PeerTls tls = new PeerTls(keys.get(), clusterId, mode.equals("true"));
+            // nodes may share a certificate, but then each has been given its id
+            if (!settings.isSet("server.node-id") && !tls.nodes().contains(settings.text("server.node-id"))) {
+                throw new StartFailure(
+                        "The certificate is that of node " + tls.nodes().getFirst()
+                                + ", but without server.node-id this is node " + settings.text("server.node-id")
+                                + ". Set server.node-id.",
+                        null);
+            }
+            return Optional.of(tls);
         } catch (BadKeys e) {
             throw new StartFailure(
                     TLS + "=" + mode + ", but in "

@@ -41,8 +41,8 @@ final class SettingsReader {
         if (!faults.isEmpty()) {
             throw new Settings.BadSettings(faults);
         }
-        // only its value for the whole cluster has an effect, so no other may be shown
-        brokerConfigs.remove(NodeConfigKeys.SECURITY_MODE);
+        // only their values for the whole cluster have an effect, so no others may be shown
+        NodeConfigKeys.SECURITY.forEach(brokerConfigs::remove);
         KafkaSettings kafka = new KafkaSettings(lookup, values, brokerConfigs);
         Set<String> read = new HashSet<>(kafka.read());
         read.addAll(brokerConfigs.keySet());

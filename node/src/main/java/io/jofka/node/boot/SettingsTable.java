@@ -29,7 +29,7 @@ final class SettingsTable {
                     "server.address",
                     "127.0.0.1",
                     "Address that all listeners bind to. Also advertised to clients unless jofka.advertised-address is"
-                            + " set; 0.0.0.0 stands for all interfaces."),
+                            + " set; 0.0.0.0 stands for all interfaces. With 127.0.0.1, REST and Kafka also listen on ::1."),
             number(
                     "server.port",
                     8080,

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** What the settings must satisfy together, checked without opening a port or changing a file. */
 final class StartChecks {
-    private static final String PEER_TLS = "jofka.peer.tls";
+    private static final String PEER_TLS = PeerNetworkFactory.TLS;
 
     private StartChecks() {}
 
@@ -27,6 +27,7 @@ final class StartChecks {
                     "jofka.boot.train creates topics and writes records, so it needs an empty jofka.data-dir and no server.cluster.peers.",
                     null);
         }
+        RequiredSecurity.onDisk(settings).check(settings);
         List<String> warnings = new ArrayList<>(settings.warnings());
         var _ = BalanceConfig.of(settings);
         warnings.addAll(TierSettings.warnings(settings));
@@ -99,7 +100,7 @@ final class StartChecks {
                 "The internal ports are reachable from other machines without TLS, and give access to all records and users.";
         if (!settings.isSet(PEER_TLS) && !settings.flag(AccessSettings.ALLOW_ANONYMOUS)) {
             throw new StartFailure(
-                    open + " Set " + PEER_TLS + "=true (docs/operate/security.md) or, if a firewall protects them, "
+                    open + " Set " + PEER_TLS + "=true (docs/operate/tls.md) or, if a firewall protects them, "
                             + PEER_TLS + "=false.",
                     null);
         }

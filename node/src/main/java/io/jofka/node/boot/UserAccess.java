@@ -7,8 +7,11 @@ import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.runtime.MetadataPlane;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.AuditLog;
 import io.jofka.node.security.AuditedOffsets;
@@ -22,6 +25,8 @@ import io.jofka.node.security.UserAccounts;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Settings;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -42,6 +47,7 @@ final class UserAccess {
     private final Settings settings;
     private final AccessControl control;
     private final MetadataImages images;
+    private final TopicAdmin configs;
     private final AuditLog audit;
     private final DenialLog denials;
     private final UserAccounts accounts;
@@ -61,6 +67,7 @@ final class UserAccess {
                 .ifPresent(tokens -> Thread.ofVirtual().name("jofka-token-keys").start(tokens::prefetch));
         Authenticator authenticator = new Authenticator(users, external, node.clock(), node.random());
         this.images = metadata.images();
+        this.configs = metadata.topics();
         this.audit = new AuditLog(
                 node.nodeId(),
                 node.clock(),
@@ -95,8 +102,29 @@ final class UserAccess {
         return new Platform.Security(control, accounts, sessions, denials, audit::changed);
     }
 
+    /** Checks and completes the security of the cluster. Call it once the metadata is current, before clients are served. */
+    void start() throws InterruptedException, ExecutionException {
+        new RequiredSecurity(images.current().nodeConfigs("")).check(settings);
+        createFirstUsers();
+        Optional<String> required = new RequiredSecurity(images.current().nodeConfigs("")).with(settings);
+        if (required.isPresent()) {
+            require(required.get());
+        }
+    }
+
+    /** A controller of an earlier version may reject this; the next start of a node then repeats it. */
+    private void require(String protections) throws InterruptedException, ExecutionException {
+        ConfigOp set = new ConfigOp(ConfigOp.Kind.SET, NodeConfigKeys.SECURITY_REQUIRED, protections);
+        var change = new TopicAdmin.ConfigChange(TopicAdmin.Resource.NODE, "", List.of(set), Optional.empty());
+        var outcomes = repeatWhileTransient(() -> configs.alterConfigs(List.of(change), false, CREATE_MS));
+        if (outcomes.getFirst() instanceof Outcome.Rejected<?> rejected) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING, "SECURITY: " + set.key() + " cannot be stored: " + rejected.detail());
+        }
+    }
+
     /** Creates the users of the file if the cluster has none yet: otherwise nobody could log in to create them. */
-    void createFirstUsers() throws InterruptedException, ExecutionException {
+    private void createFirstUsers() throws InterruptedException, ExecutionException {
         String file = settings.text(FIRST_USERS);
         if (accounts.users().isEmpty() && !file.isEmpty()) {
             List<BootstrapUsers.Entry> users = BootstrapUsers.read(settings.path(FIRST_USERS));
@@ -130,12 +158,7 @@ final class UserAccess {
                         List.of(),
                         true))
                 .toList();
-        List<Outcome<String>> outcomes;
-        int attempts = 0;
-        do {
-            // the controller of a new cluster may still change, and a repeat creates no user twice
-            outcomes = accounts.alter(changes, CREATE_MS).get().outcomes();
-        } while (++attempts < MAX_ATTEMPTS && outcomes.stream().anyMatch(UserAccess::isTransient));
+        List<Outcome<String>> outcomes = repeatWhileTransient(() -> accounts.alter(changes, CREATE_MS));
         for (int i = 0; i < users.size(); i++) {
             String name = users.get(i).name();
             switch (outcomes.get(i)) {
@@ -152,8 +175,20 @@ final class UserAccess {
         }
     }
 
-    private static boolean isTransient(Outcome<String> outcome) {
-        return outcome instanceof Outcome.Rejected<String> rejected
+    /** The controller of a new cluster may still change. A repeat of the change must be harmless. */
+    private static <T> List<Outcome<T>> repeatWhileTransient(
+            Supplier<CompletableFuture<TopicAdmin.AdminResult<T>>> change)
+            throws InterruptedException, ExecutionException {
+        List<Outcome<T>> outcomes;
+        int attempts = 0;
+        do {
+            outcomes = change.get().get().outcomes();
+        } while (++attempts < MAX_ATTEMPTS && outcomes.stream().anyMatch(UserAccess::isTransient));
+        return outcomes;
+    }
+
+    private static boolean isTransient(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Rejected<?> rejected
                 && rejected.fault().retriable();
     }
 }

@@ -26,11 +26,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class CertificateCommandTest {
@@ -168,6 +172,38 @@ final class CertificateCommandTest {
                 keys(2).certificate().getSubjectAlternativeNames().toString(), containsString("jofka://orders/node/2"));
         run(made, "1", "--replace-ca");
         assertThat("also the node that was not named", keys(2).authorities(), hasSize(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ca.p12 ca.password", "ca.password", "ca.p12 ca.password ca.crt", "ca.p12 ca.password node-1"})
+    void aFolderWithoutTheKeyNeverGetsANewAuthority(String moved) throws IOException {
+        Path made = directory.resolve("made");
+        run(made.toString(), "1");
+        for (String name : moved.split(" ", -1)) {
+            Files.move(made.resolve(name), directory.resolve(name));
+        }
+        Map<Path, String> before = contents(made);
+
+        for (String arguments : List.of("2", "1=more.example.com", "1 --renew", "--user ann", "--replace-ca")) {
+            assertThat(arguments, run((made + " " + arguments).split(" ", -1)), is(1));
+            assertThat(
+                    printed.toString(StandardCharsets.UTF_8),
+                    containsString("lacks the key of its certificate authority"));
+        }
+
+        assertThat(contents(made), is(before));
+        assertThat("what needs no key", run(made.toString(), "--admin"), is(0));
+    }
+
+    private static Map<Path, String> contents(Path folder) throws IOException {
+        Map<Path, String> contents = new HashMap<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                contents.put(file, Files.isDirectory(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return contents;
     }
 
     @Test

@@ -317,8 +317,10 @@ final class Main {
 
     private ClientConfig config() {
         Connection connection = new Connection(server, authorities, user, Optional.ofNullable(passwordFile));
+        // the launcher in the container of a node names the profile for that node
+        String name = profile.isEmpty() && server.isEmpty() ? System.getProperty("jofka.default-profile", "") : profile;
         return connection
-                .with(profile.isEmpty() ? Profile.NONE : Profile.read(profile))
+                .with(name.isEmpty() ? Profile.NONE : Profile.read(name))
                 .timeout(timeout());
     }
 

@@ -83,18 +83,40 @@ final class NodeCommands {
                             converter = Seconds.class,
                             description = "Wait at most this long until it survives the loss of any node.")
                     @Nullable
-                    Duration within)
+                    Duration within,
+            @Option(
+                            names = "--repair",
+                            description =
+                                    "Carry out the repairs of all topics, and wait until their new replicas are in sync.")
+                    boolean repairs)
             throws InterruptedException {
-        long endNanos = System.nanoTime() + (within == null ? 0 : within.toNanos());
+        long beganNanos = System.nanoTime();
+        ResilienceRepair repair = new ResilienceRepair(main);
         Resilience found = nodes().resilience();
-        while (!found.survivesAnyNode()
-                && System.nanoTime() - endNanos < 0
-                && main.interruption().pause(POLL_INTERVAL)) {
+        while (true) {
+            boolean hasStarted = repairs && repair.start(found);
+            boolean waits = within == null
+                    ? repairs && !found.survivesAnyNode() && isCopying()
+                    : !found.survivesAnyNode() && System.nanoTime() - beganNanos < within.toNanos();
+            if (!(hasStarted || waits) || !main.interruption().pause(POLL_INTERVAL)) {
+                break;
+            }
             found = nodes().resilience();
         }
+        // the last move may have ended since the answer
+        found = repairs ? nodes().resilience() : found;
         print(found);
+        if (!repairs && !main.out().json() && ResilienceRepair.applies(found)) {
+            main.note("'jofka node resilience --repair' carries out the repairs of all topics");
+        }
         ExitCode failure = within == null ? ExitCode.REFUSED : ExitCode.TIMED_OUT;
         return (found.survivesAnyNode() ? ExitCode.DONE : failure).number();
+    }
+
+    /** Whether replicas are being added, and no broker is down that would hold them up. */
+    private boolean isCopying() {
+        return !nodes().reassignments().items().isEmpty()
+                && nodes().list().items().stream().noneMatch(Node::fenced);
     }
 
     private void print(Resilience found) {
@@ -177,6 +199,13 @@ final class NodeCommands {
             @Option(names = "--accept-loss", description = "Elect them, and give up the records that they lack.")
                     boolean acceptsLoss) {
         return (new UncleanElections(main).run(acceptsLoss) ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
+    }
+
+    @Command(
+            name = "cluster-id",
+            description = "Print the id of the cluster, which further nodes need as jofka.cluster.id.")
+    void clusterId() {
+        main.out().printMessage(nodes().list().clusterId());
     }
 
     @Command(description = "Show a node.")

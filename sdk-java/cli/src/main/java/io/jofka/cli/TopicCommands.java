@@ -7,15 +7,11 @@ import io.jofka.api.VisibleText;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.EmptiedTopic;
-import io.jofka.api.model.Node;
 import io.jofka.api.model.Partition;
-import io.jofka.api.model.ReassignmentPage;
-import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
-import io.jofka.sdk.admin.ReassignmentAdmin;
 import io.jofka.sdk.admin.TopicAdmin;
 import io.jofka.sdk.error.ProblemException;
 import java.util.HashMap;
@@ -82,23 +78,11 @@ final class TopicCommands {
                 .filter(topic -> topic.replicationFactor() == 1)
                 .map(Topic::name)
                 .toList();
-        if (!names.isEmpty() && !main.out().json() && brokers().size() > 1) {
+        if (!names.isEmpty()
+                && !main.out().json()
+                && new AddedReplicas(main).brokers().size() > 1) {
             main.note("the loss of one disk destroys records of " + VisibleText.shortened(String.join(", ", names), 200)
                     + "; add replicas with 'jofka topic replicate TOPIC N'");
-        }
-    }
-
-    /** Empty if the user may not see them. */
-    private List<Node> brokers() {
-        try {
-            return main.admin().nodes().list().items().stream()
-                    .filter(node -> node.roles().contains("broker") && !node.decommissioning())
-                    .toList();
-        } catch (ProblemException e) {
-            if (e.is(Fault.FORBIDDEN) || e.is(Fault.UNAUTHENTICATED)) {
-                return List.of();
-            }
-            throw e;
         }
     }
 
@@ -107,35 +91,7 @@ final class TopicCommands {
             @Parameters(paramLabel = TOPIC) String topic,
             @Parameters(paramLabel = "REPLICAS", description = "The new replication factor.") int replicas,
             @Option(names = "--dry-run", description = "Only show what would be copied.") boolean dryRun) {
-        ReassignmentSpec spec = new ReassignmentSpec(
-                null, null, AddedReplicas.plan(topic, topics().partitions(topic), brokers(), replicas), null, null);
-        ReassignmentAdmin moves = main.admin().reassignments();
-        if (dryRun) {
-            NodeCommands.show(main.out(), moves.plan(spec));
-            return;
-        }
-        // moves pin their partitions, but the user has not chosen these nodes
-        List<Integer> before = pinned(topic);
-        ReassignmentPage started = moves.create(spec);
-        pinned(topic).stream()
-                .filter(partition -> !before.contains(partition))
-                .forEach(partition -> moves.release(topic, partition));
-        NodeCommands.show(main.out(), started);
-    }
-
-    /** Empty on nodes of a version without pins. */
-    private List<Integer> pinned(String topic) {
-        try {
-            return main.admin().reassignments().pins().stream()
-                    .filter(pins -> pins.topic().equals(topic))
-                    .flatMap(pins -> pins.partitions().stream())
-                    .toList();
-        } catch (ProblemException e) {
-            if (e.is(Fault.NOT_FOUND)) {
-                return List.of();
-            }
-            throw e;
-        }
+        NodeCommands.show(main.out(), new AddedReplicas(main).add(topic, replicas, dryRun));
     }
 
     @Command(description = "Show a topic and its partitions.")

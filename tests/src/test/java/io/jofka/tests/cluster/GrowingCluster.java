@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -92,13 +91,14 @@ final class GrowingCluster implements AutoCloseable {
         node(1).stop();
         start(List.of(1, 2, 3));
         awaitVoters(List.of(1, 2, 3));
-        for (JsonNode risk : read(1, "/resilience").path("risks")) {
-            if (Set.of("orders", "jobs").contains(risk.path("topic").asText())
-                    && risk.path("cause").asText().equals("replicas")) {
-                run(1, risk.path("command").asText());
-            }
+        run(1, "jofka node resilience --repair --within " + DEADLINE.toSeconds());
+        for (String topic : List.of("orders", "jobs")) {
+            assertThat(
+                    read(1, "/topics/" + topic)
+                            .at("/configs/min.insync.replicas")
+                            .asText(),
+                    is("2"));
         }
-        awaitResilient(1);
         Await.until(
                 DEADLINE,
                 "the balancer is done",

@@ -73,6 +73,11 @@ final class Compose implements AutoCloseable {
         compose("down", new String[0], "--timeout=" + STOP_SECONDS);
     }
 
+    /** Runs a service until it ends. */
+    void runOnce(String service, String argument) {
+        compose("run", new String[] {service, argument}, "--rm", "-T");
+    }
+
     /** Restarts a service and waits until all replicas are in sync. */
     void restart(String service) {
         compose("restart", new String[] {service}, "--timeout=" + STOP_SECONDS);

@@ -1,5 +1,6 @@
 package io.jofka.tests.containers;
 
+import static io.jofka.tests.containers.Podman.awaitHealthy;
 import static io.jofka.tests.containers.Podman.podman;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsInAnyOrder;
@@ -11,15 +12,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Rest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -36,14 +36,11 @@ class ContainerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final String OUTSIDE = "localhost:19091,localhost:19092,localhost:19093";
 
-    private static final Path release =
-            Folders.root().resolve(Objects.requireNonNullElse(System.getProperty("jofka.release"), ""));
-
     @BeforeAll
     static void buildImages() {
         assumeTrue(Podman.available(), "needs root, podman, podman-compose and mmdebstrap");
         Podman.removeContainers();
-        Podman.buildImages(release);
+        Podman.buildImages(Podman.RELEASE);
     }
 
     @AfterAll
@@ -64,7 +61,7 @@ class ContainerIT {
                 "run",
                 "--rm",
                 "--network=none",
-                "--volume=" + release + ":/release:ro",
+                "--volume=" + Podman.RELEASE + ":/release:ro",
                 Podman.BASE,
                 "bash",
                 "-c",
@@ -158,14 +155,10 @@ class ContainerIT {
         one.node(1).createTopic("t", 1, Map.of());
         KafkaOutside.produce("localhost:9092", "t", "none", "alone");
         one.exec("node", "jofka", "group", "reset", "billing", "--topic", "t", "--to", "latest");
-        String id = one.node(1).get("/nodes").json().path("clusterId").asText();
+        String id = one.exec("node", "jofka", "node", "cluster-id");
         one.down();
         Compose three = Compose.up(List.of("cluster.yaml"), 3, Map.of("FIRST_VOLUME", "data", "JOFKA_CLUSTER_ID", id));
-        three.exec(
-                "node1",
-                "sh",
-                "-c",
-                "jofka topic replicate t 3 && jofka node await-sync && jofka config set --topic t min.insync.replicas=2");
+        three.exec("node1", "jofka", "node", "resilience", "--repair", "--within", "600");
         for (int node : List.of(1, 2, 3)) {
             Rest other = three.node(node % 3 + 1);
             Await.until(
@@ -226,6 +219,60 @@ class ContainerIT {
     }
 
     @Test
+    void aSecureNodeStaysSecureThroughARestartTheGrowthAndARenewal() {
+        Compose one = Compose.up(List.of("compose.yaml", "secure-single.yaml"), 0);
+        awaitHealthy(Compose.container("node"));
+        one.exec(
+                "node",
+                "sh",
+                "-c",
+                "jofka topic create pay && echo confidential | jofka produce pay && jofka certs security 1 --renew");
+        String secrets = one.exec("node", "cat", "security/ca.crt", "security/admin.password");
+        podman("restart", "--time=100", Compose.container("node"));
+        assertNeedLogin(List.of("node"));
+        String id = one.exec("node", "jofka", "node", "cluster-id");
+        Map<String, String> variables = Map.of("FIRST_VOLUME", "data", "JOFKA_CLUSTER_ID", id);
+        one.down();
+
+        Compose open = Compose.up(List.of("cluster.yaml"), 0, variables);
+        Await.until(
+                DEADLINE,
+                "node 1 refuses to start",
+                () -> Strangers.log(Compose.container("node1")).contains("The cluster is secure"));
+        open.down();
+
+        Compose three = Compose.up(List.of("cluster.yaml", "secure.yaml"), 0, variables);
+        List<String> nodes = List.of("node1", "node2", "node3");
+        assertNeedLogin(nodes);
+        Strangers.assertNoNodeJoins(Podman.PROJECT + "_default", id, "1@node1:9190");
+        three.exec("node1", "jofka", "node", "resilience", "--repair", "--within", "600");
+
+        three.runOnce("certificates", "--renew");
+        for (String node : nodes) {
+            Await.until(
+                    DEADLINE,
+                    "a new certificate",
+                    () -> Strangers.log(Compose.container(node)).contains("uses a new certificate"));
+        }
+        podman("restart", "--time=100", Compose.container("node2"));
+        assertNeedLogin(nodes);
+        Strangers.assertNoNodeJoins(Podman.PROJECT + "_default", id, "2@node2:9190");
+        assertThat(three.exec("node2", "cat", "security/ca.crt", "security/admin.password"), is(secrets));
+        assertThat(
+                three.exec("node2", "jofka", "consume", "pay", "--from", "earliest", "--max", "1"),
+                containsString("confidential"));
+        String volume = podman("volume", "inspect", "--format={{.Mountpoint}}", Podman.PROJECT + "_data");
+        assertThat("the key has left the node", Files.exists(Path.of(volume, "security/ca.p12")), is(false));
+    }
+
+    private static void assertNeedLogin(List<String> services) {
+        for (String service : services) {
+            awaitHealthy(Compose.container(service));
+            Strangers.assertNeedsLogin(Compose.container(service), "localhost:8080", "security/ca.crt");
+        }
+    }
+
+    @Test
     void noRequestFailsDuringARollingRestart() {
         Compose three = Compose.up("cluster.yaml", 3);
         create(three.node(1), "t");
@@ -257,15 +304,6 @@ class ContainerIT {
         create(five.node(1), "after");
         KafkaOutside.produce(OUTSIDE, "after", "none", "record");
         assertThat(readInside(five, "broker1:9092", "after"), is(List.of("record")));
-    }
-
-    private static void awaitHealthy(String container) {
-        Await.until(
-                DEADLINE,
-                () -> "the node is healthy: " + podman("logs", container),
-                () -> Podman.run("podman", new byte[0], "healthcheck", "run", container)
-                                .exit()
-                        == 0);
     }
 
     /** Creates a topic with a replica on each of three nodes. Repeats this while the cluster elects a controller. */

@@ -1,5 +1,6 @@
 package io.jofka.tests.containers;
 
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import java.io.IOException;
@@ -25,7 +26,10 @@ final class Podman {
     /** Image with nothing but essential packages of Debian. */
     static final String BASE = "localhost/jofka-it/base";
     /** podman-compose gives it to containers, volumes and networks. */
-    private static final String LABEL = "io.podman.compose.project=" + PROJECT;
+    static final String LABEL = "io.podman.compose.project=" + PROJECT;
+
+    /** {@code -Djofka.release=} names it, or the runner builds it. */
+    static final Path RELEASE = Folders.root().resolve(System.getProperty("jofka.release", ""));
 
     private static final Duration DEADLINE = Duration.ofMinutes(15);
     private static final Path FOLDER = Folders.target().resolve("containers");
@@ -125,6 +129,15 @@ final class Podman {
         }
         list("volume", "ls", "--quiet").forEach(volume -> podman("volume", "rm", "--force", volume));
         list("network", "ls", "--quiet").forEach(network -> podman("network", "rm", "--force", network));
+    }
+
+    static void awaitHealthy(String container) {
+        Await.until(
+                Duration.ofMinutes(2),
+                () -> "the node is healthy: " + Strangers.log(container),
+                () -> run("podman", new byte[0], "healthcheck", "run", container)
+                                .exit()
+                        == 0);
     }
 
     static void removeImages() {

@@ -15,6 +15,7 @@ import io.jofka.node.admin.rest.QuotasResource;
 import io.jofka.node.admin.rest.RaftResource;
 import io.jofka.node.admin.rest.ReassignmentsResource;
 import io.jofka.node.admin.rest.ResilienceResource;
+import io.jofka.node.admin.rest.StoppableService;
 import io.jofka.node.admin.rest.TopicConfigsResource;
 import io.jofka.node.admin.rest.TopicsResource;
 import io.jofka.node.admin.rest.UsersResource;
@@ -64,6 +65,7 @@ public final class Admin implements NodeFeature {
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
         extensions.kafkaApis(AdminApis.of(platform, extensions));
+        extensions.service(StoppableService.PATH, new StoppableService(resilience));
         extensions
                 .provide(BalancerService.class, balancing)
                 .provide(ClusterResilience.class, resilience)

@@ -1,11 +1,15 @@
 package io.jofka.node.resilience;
 
+import com.google.common.base.Suppliers;
 import io.jofka.api.model.Resilience;
 import io.jofka.node.common.Meters;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.server.Platform;
+import java.time.Duration;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Checks the running cluster, for requests and for a gauge. Thread-safe. */
@@ -15,8 +19,14 @@ public final class ClusterResilience {
 
     private final Platform platform;
 
+    /** Kept for a moment, since callers need no login. */
+    private final Supplier<Boolean> isStoppable;
+
     public ClusterResilience(Platform platform) {
         this.platform = platform;
+        this.isStoppable = Suppliers.memoizeWithExpiration(
+                () -> check((result, check) -> !result.hasQuorum() || !check.isNeededForNow(platform.nodeId())),
+                Duration.ofMillis(200));
         Meters.gauge(
                 platform.node().metrics(),
                 "jofka.resilience.critical.nodes",
@@ -27,17 +37,31 @@ public final class ClusterResilience {
 
     /** Blocks for a request to the active controller. */
     public Resilience check() {
+        return check((result, _) -> result);
+    }
+
+    /**
+     * Whether a planned restart of this node need not wait for other nodes. Waiting does not help against a lasting risk,
+     * such as a topic with one replica, or in a cluster without a quorum.
+     */
+    public boolean isStoppable() {
+        return isStoppable.get();
+    }
+
+    private <T> T check(BiFunction<Resilience, ResilienceCheck, T> answer) {
         QuorumAdmin quorum = platform.metadata().quorum();
         Set<Integer> running = quorum.quorum().join().voters().stream()
                 .filter(voter -> voter.lastCaughtUpMsAgo() >= 0 && voter.lastCaughtUpMsAgo() <= MAX_SILENCE_MS)
                 .map(QuorumAdmin.Voter::nodeId)
                 .collect(Collectors.toSet());
         ClusterImage image = platform.images().current();
-        return new ResilienceCheck(image, quorum.controllers(), running)
-                .run(topic -> platform.metadata()
+        ResilienceCheck check = new ResilienceCheck(image, quorum.controllers(), running);
+        return answer.apply(
+                check.run(topic -> platform.metadata()
                         .configs()
                         .settings(image, topic.configs())
-                        .minInsyncReplicas());
+                        .minInsyncReplicas()),
+                check);
     }
 
     private double criticalNodes() {

@@ -35,8 +35,13 @@ final class ResilienceCheck {
         }
     }
 
+    /** @param isTemporary whether it ends when the nodes that are down have started and caught up */
     private record Finding(
-            String cause, String detail, @Nullable String command) {}
+            String cause, String detail, @Nullable String command, boolean isTemporary) {
+        Finding(String cause, String detail, @Nullable String command) {
+            this(cause, detail, command, false);
+        }
+    }
 
     /** The replicas and online ISR of a partition. Partitions of a topic with equal layouts are checked only once. */
     private record Layout(List<Integer> replicas, List<Integer> inSync) {}
@@ -47,6 +52,7 @@ final class ResilienceCheck {
     private final long brokers;
     private final List<Domain> domains = new ArrayList<>();
     private final Set<Domain> critical = new HashSet<>();
+    private final Set<Domain> awaitingOthers = new HashSet<>();
     private final List<ResilienceRisk> risks = new ArrayList<>();
     private int totalRisks;
 
@@ -93,6 +99,11 @@ final class ResilienceCheck {
                 totalRisks);
     }
 
+    /** After {@link #run}: whether the cluster needs this node until others have started or caught up. */
+    boolean isNeededForNow(int node) {
+        return nodes(awaitingOthers).contains(node);
+    }
+
     private Finding diagnoseVoters(Domain lost, int majority) {
         List<Integer> voters = controllers.voters();
         String detail;
@@ -109,7 +120,7 @@ final class ResilienceCheck {
         } else {
             detail = "One rack has at least half of the voters. Put the controllers into three racks.";
         }
-        return new Finding("voters", detail, null);
+        return new Finding("voters", detail, null, running.size() >= majority && lost.survivors(voters) >= majority);
     }
 
     private List<Finding> diagnoseSettings() {
@@ -189,13 +200,15 @@ final class ResilienceCheck {
                     "out-of-sync",
                     name
                             + " has replicas that are not in sync. Start the brokers that are down, and wait. If all run, look for damage with 'jofka topic describe' and 'jofka topic repair'.",
-                    "jofka node await-sync");
+                    "jofka node await-sync",
+                    true);
         }
         if (replicas.size() == 1) {
             return new Finding(
                     "replicas",
                     name + " has only one replica." + first,
-                    replicate + " && jofka node await-sync && " + setMinimum + 2);
+                    // a partition never needs more replicas than it has, and an interrupted repair is named again
+                    setMinimum + 2 + " && " + replicate + " && jofka node await-sync");
         }
         if (replicas.size() == needed) {
             return new Finding(
@@ -212,6 +225,9 @@ final class ResilienceCheck {
     private void report(@Nullable String topic, Map<Finding, Set<Domain>> found) {
         found.forEach((finding, lost) -> {
             critical.addAll(lost);
+            if (finding.isTemporary()) {
+                awaitingOthers.addAll(lost);
+            }
             if (++totalRisks <= MAX_RISKS) {
                 risks.add(new ResilienceRisk(
                         finding.cause(), topic, nodes(lost), racks(lost), finding.detail(), finding.command()));

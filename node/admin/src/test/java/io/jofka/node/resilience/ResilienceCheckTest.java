@@ -68,6 +68,24 @@ final class ResilienceCheckTest {
         assertThat(risks(found), hasItems("voters [1, 2][]", "out-of-sync [1, 2][]"));
     }
 
+    private List<Integer> neededForNow(List<Integer> voters, List<Integer> running) {
+        ResilienceCheck check =
+                new ResilienceCheck(kit.image, new Controllers(voters, voters, Set.of()), Set.copyOf(running));
+        var _ = check.run(_ -> 2);
+        return ALL.stream().filter(check::isNeededForNow).toList();
+    }
+
+    @Test
+    void aRestartWaitsForOtherNodesButNotForALastingRisk() {
+        kit.create(kit.topic("single", 3, 1));
+        assertThat(neededForNow(List.of(1), List.of(1)), is(List.of()));
+        assertThat("a voter is down", neededForNow(ALL, List.of(1, 3)), is(List.of(1, 3)));
+
+        kit.run(new MetadataCommand.FenceNode(3, new UUID(0, 3), true));
+
+        assertThat("a replica is down", neededForNow(List.of(1), List.of(1)), is(List.of(1, 2)));
+    }
+
     @Test
     void aMinimumThatNeedsAllReplicasIsLowered() {
         Resilience found = check(ALL, ALL, 3);

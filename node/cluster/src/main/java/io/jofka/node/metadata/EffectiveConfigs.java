@@ -192,7 +192,7 @@ public final class EffectiveConfigs {
         if (name.isEmpty()) {
             return;
         }
-        if (!id.isEmpty() && !name.equals(NodeConfigKeys.SECURITY_MODE)) {
+        if (!id.isEmpty() && !NodeConfigKeys.SECURITY.contains(name)) {
             add(settings, name, image.nodeConfigs(id), Source.NODE);
         }
         add(settings, name, image.nodeConfigs(""), Source.CLUSTER);

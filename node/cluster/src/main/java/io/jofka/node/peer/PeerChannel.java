@@ -18,6 +18,8 @@ import io.jofka.node.peer.proto.PeerResponse;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * Connection to one port of another node. Opened on demand, kept, and replaced soon after it breaks or has not answered
@@ -260,9 +263,22 @@ final class PeerChannel {
             if (cause instanceof ConnectException) {
                 return new Network.Unreachable(name + " cannot be reached: " + cause.getMessage());
             }
+            if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
+                String reason = cause instanceof NotSslRecordException ? "it has no TLS" : cause.getMessage();
+                return new Network.NoResponse(name + PeerContacts.FAILED_HANDSHAKE + reason);
+            }
+            if (cause instanceof Http2Exception
+                    && String.valueOf(cause.getMessage()).contains("was not SETTINGS")) {
+                return new Network.NoResponse(name + PeerContacts.FAILED_HANDSHAKE
+                        + "it requires TLS, while this node lacks jofka.peer.tls=true, or that is no internal port");
+            }
             if (cause instanceof UnknownHostException) {
                 return new Network.Unreachable(name + " cannot be reached: the host name is unknown");
             }
+        }
+        if (String.valueOf(status.getDescription()).contains("closed while performing TLS negotiation")) {
+            return new Network.NoResponse(
+                    name + PeerContacts.FAILED_HANDSHAKE + "it hangs up, as a node does that has no TLS");
         }
         return switch (status.getCode()) {
             case UNIMPLEMENTED, INVALID_ARGUMENT ->

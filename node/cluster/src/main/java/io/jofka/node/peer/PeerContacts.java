@@ -3,12 +3,20 @@ package io.jofka.node.peer;
 import io.jofka.node.common.Network;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Whether each node answered the latest call to it. Thread-safe. */
 final class PeerContacts {
+    /** Stands between the name of a node and the cause. */
+    static final String FAILED_HANDSHAKE = " fails the TLS handshake: ";
+
+    private static final System.Logger LOGGER = System.getLogger(PeerContacts.class.getName());
     private static final String ANSWERED = "";
+
+    /** The nodes whose failed handshake has been logged since they last answered. */
+    private final Set<Integer> logged = ConcurrentHashMap.newKeySet();
 
     private final Map<Integer, String> latest = new ConcurrentHashMap<>();
 
@@ -19,6 +27,11 @@ final class PeerContacts {
                 : String.valueOf(failure.getMessage());
         if (!outcome.equals(latest.get(node))) {
             latest.put(node, outcome);
+            if (outcome.equals(ANSWERED)) {
+                logged.remove(node);
+            } else if (outcome.contains(FAILED_HANDSHAKE) && logged.add(node)) {
+                LOGGER.log(System.Logger.Level.WARNING, outcome);
+            }
         }
     }
 

@@ -141,6 +141,26 @@ final class EncryptedPeersTest {
         }
     }
 
+    @Test
+    void aFailedHandshakeNamesItsCause() throws Exception {
+        PeerNetwork one = node(1, tls(TestKeys.AUTHORITY, "c"));
+        node(2, tls(FOREIGN, "c"));
+        node(3, tls(TestKeys.AUTHORITY, "another"));
+        node(4, Optional.empty());
+        Map<Integer, String> causes =
+                Map.of(2, "from another certificate authority", 3, "does not name a node", 4, "has no TLS");
+
+        causes.forEach((other, cause) -> assertThat(
+                assertThrows(ExecutionException.class, () -> call(one, other, Network.Call.COMMAND, 1))
+                        .getMessage(),
+                containsString(cause)));
+        PeerNetwork plain = node(5, Optional.empty());
+        assertThat(
+                assertThrows(ExecutionException.class, () -> call(plain, 1, Network.Call.COMMAND, 1))
+                        .getMessage(),
+                containsString("it requires TLS"));
+    }
+
     private static void assertRejected(PeerNetwork from, int to, Network.Call call) {
         ExecutionException failure = assertThrows(ExecutionException.class, () -> call(from, to, call, 1));
         assertThat(call + " to " + to, failure.getCause(), instanceOf(Network.NetFailure.class));

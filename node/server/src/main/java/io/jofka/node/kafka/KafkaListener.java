@@ -6,6 +6,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.security.AccessControl;
+import io.jofka.node.settings.Loopback;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -61,7 +63,8 @@ public final class KafkaListener {
 
     private volatile LongSupplier maxConnections;
 
-    private record Port(BindAddress address, ServerSocketChannel server) {}
+    /** @param isSecond whether it is the {@linkplain Loopback second loopback address} of its listener */
+    private record Port(BindAddress address, ServerSocketChannel server, boolean isSecond) {}
 
     /**
      * Does not open the ports yet. Fails only if the system cannot create a socket.
@@ -90,7 +93,7 @@ public final class KafkaListener {
         this.shared = new ListenerContext(
                 apis, limits, clock, memory, new ListenerContext.Reports(metrics, log), access, this::ended);
         for (BindAddress address : config.binds()) {
-            ports.add(new Port(address, ServerSocketChannel.open()));
+            ports.add(new Port(address, ServerSocketChannel.open(), false));
         }
         metrics.gauge(registry, "jofka.kafka.connections", "Open connections", open::get);
         metrics.gauge(
@@ -124,6 +127,14 @@ public final class KafkaListener {
                 port.server().bind(socket, BACKLOG);
             } catch (BindException e) {
                 throw new BindException(name + ": " + e.getMessage());
+            }
+        }
+        for (Port port : List.copyOf(ports)) {
+            Optional<InetSocketAddress> second = Loopback.second(
+                    port.address().host(), port.server().socket().getLocalPort());
+            if (second.isPresent()) {
+                ports.add(new Port(port.address(), ServerSocketChannel.open(), true));
+                ports.getLast().server().bind(second.get(), BACKLOG);
             }
         }
     }
@@ -212,7 +223,7 @@ public final class KafkaListener {
             connection = new Connection(
                     channel,
                     transport(channel, port.address()),
-                    name(channel.getRemoteAddress()),
+                    name(channel.getRemoteAddress(), port),
                     port.address(),
                     shared);
         } catch (IOException goneAlready) {
@@ -239,9 +250,9 @@ public final class KafkaListener {
                 : new TlsLayer(channel, engines.get(), handshakes, pool);
     }
 
-    private static String name(SocketAddress address) {
+    private static String name(SocketAddress address, Port port) {
         return address instanceof InetSocketAddress internet
-                ? internet.getAddress().getHostAddress() + ":" + internet.getPort()
+                ? (port.isSecond() ? Loopback.IPV4 : internet.getAddress().getHostAddress()) + ":" + internet.getPort()
                 : address.toString();
     }
 

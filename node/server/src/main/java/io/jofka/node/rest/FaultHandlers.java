@@ -1,17 +1,14 @@
 package io.jofka.node.rest;
 
-import io.helidon.common.buffers.DataReader;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HttpException;
 import io.helidon.http.NotFoundException;
 import io.helidon.http.Status;
 import io.helidon.webserver.CloseConnectionException;
-import io.helidon.webserver.ServerConnectionException;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,9 +88,7 @@ public final class FaultHandlers {
     }
 
     private void failed(ServerRequest request, ServerResponse response, Throwable e) {
-        if (e instanceof ServerConnectionException
-                || e instanceof UncheckedIOException
-                || e instanceof DataReader.InsufficientDataAvailableException) {
+        if (Disconnects.isDisconnect(e)) {
             // The client has disconnected, so there is no one to answer.
             throw new CloseConnectionException("The connection failed", e);
         }

@@ -9,6 +9,7 @@ import io.helidon.webserver.http.RoutingResponse;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AddressRange;
+import io.jofka.node.settings.Loopback;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -31,17 +32,20 @@ public final class TrustedProxies implements Filter {
 
     /** The address that ACLs, the limit on failed logins and the audit log use. */
     public static String clientAddress(ServerRequest request) {
-        return request.context()
-                .get(Forwarded.class)
-                .map(Forwarded::address)
-                .orElseGet(() -> request.remotePeer().host());
+        return request.context().get(Forwarded.class).map(Forwarded::address).orElseGet(() -> peer(request));
+    }
+
+    private static String peer(ServerRequest request) {
+        return request.listenerContext().config().name().equals(Loopback.SECOND_LISTENER)
+                ? Loopback.IPV4
+                : request.remotePeer().host();
     }
 
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         if (request.headers().contains(FORWARDED_FOR)) {
             Optional<String> client = client(
-                    request.remotePeer().host(),
+                    peer(request),
                     String.join(",", request.headers().get(FORWARDED_FOR).allValues()));
             if (client.isEmpty()) {
                 problems.reject(

@@ -3,7 +3,6 @@ package io.jofka.node.security;
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.Login;
 import io.jofka.node.access.Principal;
-import io.jofka.node.access.SessionTicket;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;

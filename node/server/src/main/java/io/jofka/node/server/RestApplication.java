@@ -1,5 +1,6 @@
 package io.jofka.node.server;
 
+import io.jofka.node.rest.Disconnects;
 import io.jofka.node.rest.resource.BodyReader;
 import io.jofka.node.rest.resource.DeclaredParameters;
 import io.jofka.node.rest.resource.FaultMapper;
@@ -26,6 +27,7 @@ public final class RestApplication {
 
     /** Creates the application, to be served under {@code /api/v1}. */
     static ResourceConfig create(List<Object> resources, FaultMapper faults, Jsonb jsonb) {
+        Disconnects.filterJersey();
         return new ResourceConfig()
                 .property(ServerProperties.WADL_FEATURE_DISABLE, true)
                 .property(CommonProperties.METAINF_SERVICES_LOOKUP_DISABLE, true)

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.Login;
-import io.jofka.node.access.SessionTicket;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.BareImage;

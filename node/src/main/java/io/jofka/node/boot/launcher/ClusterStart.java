@@ -240,9 +240,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         cluster.nodes().forEach(node -> certificates.add(Integer.toString(node.id())));
         cluster.security().create(certificates, lowest(Port.REST), lowest(Port.KAFKA));
         for (LocalNode node : cluster.nodes()) {
-            Map<String, String> settings = cluster.security().settings(node.id());
-            settings.put(SecurityDirectory.DEFAULT + "jofka.peer.tls", "true");
-            node.change(settings);
+            node.change(cluster.security().settings(node.id(), true));
         }
     }
 

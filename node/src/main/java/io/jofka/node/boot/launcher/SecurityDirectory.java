@@ -3,13 +3,16 @@ package io.jofka.node.boot.launcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.boot.CertificateCommand;
+import io.jofka.node.boot.CertificateDirectory;
 import io.jofka.node.boot.ConfigCheckCommand;
+import io.jofka.node.boot.RequiredSecurity;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 record SecurityDirectory(Path directory, String host, Script script) {
     /** The prefix of a setting that any other source overrides. */
     static final String DEFAULT = "launcher.default.";
+
+    private static final String PEER_TLS = "jofka.peer.tls";
 
     private static final Path OF_SINGLE_NODE = Path.of("security").toAbsolutePath();
     private static final List<String> FILES = List.of(
@@ -52,10 +57,44 @@ record SecurityDirectory(Path directory, String host, Script script) {
                 Set.of("0.0.0.0", "::", "[::]", "127.0.0.1", "localhost").contains(address);
         SecurityDirectory security = new SecurityDirectory(
                 OF_SINGLE_NODE, isLocal ? "localhost" : address.contains(":") ? "[" + address + "]" : address, script);
-        security.create(List.of(id + (isLocal ? "" : "=" + address)), restPort, kafkaPort);
+        List<String> certificates = new ArrayList<>(List.of(id + (isLocal ? "" : "=" + address)));
+        String cluster = settings.text("jofka.cluster.id");
+        boolean encryptsPeers = !cluster.isEmpty()
+                && !(settings.isSet(PEER_TLS) && settings.text(PEER_TLS).equals("false"));
+        if (encryptsPeers) {
+            certificates.addAll(List.of("--cluster", cluster));
+        }
+        if (settings.text("jofka.tls.dir").isEmpty()) {
+            security.requireCertificate(settings, id, encryptsPeers);
+        }
+        security.create(certificates, restPort, kafkaPort);
         security.printConnections(restPort, kafkaPort);
         security.noteOverrides(settings, id);
-        return security.settings(id);
+        return security.settings(id, !cluster.isEmpty());
+    }
+
+    /** Fails if the node would get a certificate that its clients or the other nodes do not trust, or none at all. */
+    private void requireCertificate(Settings settings, int id, boolean encryptsPeers) throws IOException {
+        if (CertificateDirectory.hasKey(directory) || Files.isDirectory(ofNode(id))) {
+            return;
+        }
+        if (CertificateDirectory.hasAuthority(directory)) {
+            throw new LauncherFailure(directory + " has no certificate for node " + id + ", only for "
+                    + CertificateDirectory.nodes(directory) + ". Set server.node-id, or copy node-" + id
+                    + " from the folder that has ca.p12");
+        }
+        if (RequiredSecurity.onDisk(settings).requiresTls()) {
+            throw new LauncherFailure("the node has had a certificate, but " + directory
+                    + " is missing. Put it back. If it is lost, create an" + " authority with " + script.name()
+                    + " certs security " + id + ", and give its ca.crt to all clients");
+        }
+        boolean hasOtherControllers =
+                !settings.text("server.cluster.peers").strip().matches("|" + id + "@[^,]*");
+        if (encryptsPeers && hasOtherControllers) {
+            throw new LauncherFailure("all nodes need certificates of one authority, but " + directory
+                    + " is missing. Create it once with " + script.name()
+                    + " certs, and copy it to each machine (docs/operate/controllers.md)");
+        }
     }
 
     /** Like {@link #secureSingleNode}, but creates nothing. */
@@ -64,8 +103,11 @@ record SecurityDirectory(Path directory, String host, Script script) {
             throw new LauncherFailure("--secure needs the folder security; create it with " + script.name()
                     + " certs security 1 --admin");
         }
+        Settings settings = ConfigCheckCommand.settingsOrExit();
         return new SecurityDirectory(OF_SINGLE_NODE, "localhost", script)
-                .settings(ConfigCheckCommand.settingsOrExit().integer("server.node-id"));
+                .settings(
+                        settings.integer("server.node-id"),
+                        !settings.text("jofka.cluster.id").isEmpty());
     }
 
     private void noteOverrides(Settings settings, int id) throws IOException {
@@ -91,8 +133,11 @@ record SecurityDirectory(Path directory, String host, Script script) {
 
     /** @param certificates arguments of {@code jofka certs}, which creates only what is missing */
     void create(List<String> certificates, int restPort, int kafkaPort) throws IOException {
-        List<String> arguments = Stream.concat(Stream.of(directory.toString(), "--admin"), certificates.stream())
-                .toList();
+        List<String> arguments = new ArrayList<>(List.of(directory.toString(), "--admin"));
+        // without the key, the nodes start with the certificates that they have
+        if (CertificateDirectory.hasKey(directory) || !CertificateDirectory.hasAuthority(directory)) {
+            arguments.addAll(certificates);
+        }
         if (CertificateCommand.run(
                         arguments, new PrintStream(OutputStream.nullOutputStream(), false, UTF_8), System.err)
                 != 0) {
@@ -128,10 +173,13 @@ record SecurityDirectory(Path directory, String host, Script script) {
                 "server=https://" + host + ":" + restPort + "\nca=ca.crt\nuser=admin\npassword-file=admin.password\n");
     }
 
-    Map<String, String> settings(int node) throws IOException {
+    Map<String, String> settings(int node, boolean hasPeers) throws IOException {
         Path mode = directory.resolve("mode");
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(DEFAULT + "jofka.tls.dir", ofNode(node).toString());
+        if (hasPeers) {
+            settings.put(DEFAULT + PEER_TLS, "true");
+        }
         // folders without the file are from before ACLs existed: their users may do everything
         settings.put(
                 DEFAULT + "jofka.security.mode",

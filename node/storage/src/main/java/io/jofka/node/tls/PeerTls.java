@@ -3,6 +3,7 @@ package io.jofka.node.tls;
 import io.jofka.node.tls.ServerContext.ClientCertificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
 
@@ -14,6 +15,7 @@ public final class PeerTls {
     private final SSLContext context;
     private final SSLContext server;
     private final boolean required;
+    private final List<String> nodes;
 
     /**
      * @param required whether nodes that do not use TLS are refused; if not, this node uses plaintext with them
@@ -26,12 +28,14 @@ public final class PeerTls {
             if (used.authorities().isEmpty()) {
                 throw new BadKeys("the certificate authority is missing, by which nodes recognise each other (ca.crt)");
             }
-            if (!trust.namesNode(used.certificate())) {
-                throw new BadKeys("the certificate does not name a node of cluster " + clusterId + "; create it with"
+            if (trust.nodes(used.certificate()).isEmpty()) {
+                throw new BadKeys("the certificate does not name a node of cluster " + clusterId
+                        + ". In the one folder that has the authority of all nodes, create it with"
                         + " './jofka certs FOLDER NODE --cluster " + clusterId + "'");
             }
             requireTrusted(used);
         });
+        nodes = trust.nodes(keys.keys().certificate());
         context = ReloadableKeys.context(new CurrentKeys(keys), trust);
         context.getServerSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
         context.getClientSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
@@ -50,6 +54,11 @@ public final class PeerTls {
                     "other nodes would refuse the certificate: it must be from an authority in ca.crt and allow serverAuth and clientAuth ("
                             + e.getMessage() + ")");
         }
+    }
+
+    /** The ids of the nodes that the first certificate of this node names. */
+    public List<String> nodes() {
+        return nodes;
     }
 
     public boolean isRequired() {

@@ -6,6 +6,7 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,8 @@ record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataI
                 rest.remove(config.name());
                 change.configs().add(operation(OpType.SET, config.name()).setValue(config.value()));
             }
+            // the nodes have set it, so a client that lists all its settings does not know it
+            rest.remove(NodeConfigKeys.SECURITY_REQUIRED);
             rest.forEach(name -> change.configs().add(operation(OpType.DELETE, name)));
             changes.resources().add(change);
         }

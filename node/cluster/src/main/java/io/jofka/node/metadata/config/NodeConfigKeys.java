@@ -6,6 +6,7 @@ import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
 import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
+import io.jofka.node.metadata.config.ConfigCheck.ListOf;
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
 import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
@@ -30,6 +31,12 @@ public final class NodeConfigKeys {
 
     /** What happens in the whole cluster with requests that the ACLs deny. */
     public static final String SECURITY_MODE = "security.mode";
+
+    /** The protections without which no node starts. */
+    public static final String SECURITY_REQUIRED = "security.required";
+
+    /** The keys that only a super user may change, and that have an effect only for the whole cluster. */
+    public static final List<String> SECURITY = List.of(SECURITY_MODE, SECURITY_REQUIRED);
 
     /** Whether the logs may be newer than the metadata, after {@code jofka raft recover}. */
     public static final String RECOVERY_MODE = "recovery.mode";
@@ -80,6 +87,15 @@ public final class NodeConfigKeys {
                         "Cluster-wide only: what happens with requests that the ACLs deny. observe: they are served and"
                                 + " reported. enforce: they are rejected. A node's jofka.security.mode can be stricter. Only a"
                                 + " super user can change it."));
+        rows.add(
+                row(
+                                SECURITY_REQUIRED,
+                                ValueType.LIST,
+                                "",
+                                new ListOf(List.of("logins", "acls", "tls", "peer-tls", "off")))
+                        .honoured(
+                                "Cluster-wide only: the protections without which no node starts. A node that requires logins adds"
+                                        + " its own when it starts, unless the value is off. Only a super user can change it."));
         rows.add(
                 flag(RECOVERY_MODE, "false")
                         .honoured(

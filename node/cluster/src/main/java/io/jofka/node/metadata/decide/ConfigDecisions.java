@@ -198,12 +198,14 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                         Fault.PRECONDITION_FAILED,
                         "Start all nodes and run 'jofka node elect' before you end the recovery mode");
             }
-            String mode = after.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
-            if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
-                return Outcome.rejected(
-                        Fault.INVALID_CONFIG,
-                        NodeConfigKeys.SECURITY_MODE + " has no effect on one node: set it as the cluster-wide default",
-                        "/configs/" + NodeConfigKeys.SECURITY_MODE);
+            for (String key : node.isEmpty() ? List.<String>of() : NodeConfigKeys.SECURITY) {
+                String value = after.getOrDefault(key, "off");
+                if (!value.equals("off") && !value.equals(before.get(key))) {
+                    return Outcome.rejected(
+                            Fault.INVALID_CONFIG,
+                            key + " has no effect on one node: set it as the cluster-wide default",
+                            "/configs/" + key);
+                }
             }
             if (!node.isEmpty() && !Objects.equals(after.get(MIN_ISR), before.get(MIN_ISR))) {
                 if (!matchesClusterDefault(image, after.get(MIN_ISR))) {

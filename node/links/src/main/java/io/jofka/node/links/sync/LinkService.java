@@ -63,7 +63,9 @@ public record LinkService(LinkContext context) {
             String clusterId = admin.clusterId();
             LinkTable.check(
                     !clusterId.equals(image.clusterId()),
-                    "The source has the id of this cluster, " + clusterId + ". A cluster cannot follow itself.");
+                    "The source has the id of this cluster, " + clusterId
+                            + ". A cluster cannot follow itself. If it is another"
+                            + " cluster, erase the empty one, and start its nodes with a jofka.cluster.id of its own.");
             return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
         }
     }

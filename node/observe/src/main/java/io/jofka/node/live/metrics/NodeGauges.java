@@ -32,6 +32,7 @@ public record NodeGauges(
     public void register(PrometheusMeterRegistry metrics, String version) {
         PrometheusRegistry collectors = metrics.getPrometheusRegistry();
         collectors.register(new PartitionStateGauge(self, images, configs, quorum));
+        collectors.register(new FencedNodesGauge(self, images, quorum));
         collectors.register(new GroupLagGauge(lags));
         // Micrometer removes the suffix "_info" from gauges
         Info build = Info.builder()

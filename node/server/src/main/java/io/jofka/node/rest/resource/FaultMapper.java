@@ -5,6 +5,7 @@ import io.helidon.http.HttpException;
 import io.helidon.http.RequestException;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.Disconnects;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.HttpStatusFaults;
 import io.jofka.node.rest.LoginChallenge;
@@ -22,7 +23,6 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,8 @@ public final class FaultMapper implements ExceptionMapper<Throwable> {
             when HttpStatusFaults.ofStatus(e.status().code()) != Fault.INTERNAL ->
                 response(Problem.of(HttpStatusFaults.ofStatus(e.status().code())))
                         .build();
-            case UncheckedIOException e ->
+            case RuntimeException e
+            when Disconnects.isDisconnect(e) ->
                 response(Problem.of(Fault.MALFORMED_REQUEST, "The body is incomplete."))
                         .build();
             default -> {

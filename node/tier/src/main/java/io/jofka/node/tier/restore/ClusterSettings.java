@@ -120,6 +120,8 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
     private static MetadataRecord withoutOwnKeys(MetadataRecord.NodeConfig config, MetadataImage own) {
         Map<String, Optional<String>> entries = new HashMap<>(config.entries());
         entries.remove(NodeConfigKeys.RECOVERY_MODE);
+        // it describes the nodes, which are new
+        entries.remove(NodeConfigKeys.SECURITY_REQUIRED);
         entries.keySet().removeAll(own.nodeConfigs(config.node()).keySet());
         return new MetadataRecord.NodeConfig(config.node(), entries);
     }

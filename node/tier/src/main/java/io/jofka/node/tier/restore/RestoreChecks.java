@@ -79,9 +79,8 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
                         + String.join(" and ", missing) + ".");
             }
         });
-        if (!ModeChange.isAllowed(
-                CallerAccess.current().isSuperUser(),
-                input.savedImage().nodeConfigs("").keySet())) {
+        if (input.savedImage().nodeConfigs("").containsKey(NodeConfigKeys.SECURITY_MODE)
+                && !CallerAccess.current().isSuperUser()) {
             throw new ProblemException(
                     Fault.FORBIDDEN, "The backup has a security mode. " + ModeChange.REJECTION + ".");
         }

@@ -1,5 +1,6 @@
-package io.jofka.node.access;
+package io.jofka.node.security;
 
+import io.jofka.node.access.UserTable;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;

@@ -1,0 +1,20 @@
+# Rendered from deploy/helm/jofka; do not edit.
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: jofka
+  labels:
+    app.kubernetes.io/name: jofka
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: jofka
+      app.kubernetes.io/component: nodes
+  endpoints:
+    - port: rest
+      path: /metrics
+      relabelings:
+        - sourceLabels:
+            - __meta_kubernetes_namespace
+          targetLabel: job
+          replacement: jofka-$1

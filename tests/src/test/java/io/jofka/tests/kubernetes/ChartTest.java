@@ -1,0 +1,148 @@
+package io.jofka.tests.kubernetes;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.everyItem;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.in;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Helm chart, without a cluster. */
+class ChartTest {
+    private static final String PRODUCTION = "--values=" + Chart.FOLDER.resolve("examples/production.yaml");
+
+    private static JsonNode object(Map<String, JsonNode> objects, String key) {
+        return Objects.requireNonNull(objects.get(key), key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"values.yaml", "examples/smallest.yaml", "examples/production.yaml"})
+    void theLinterFindsNothing(String values) {
+        Commands.Result linted = Chart.run(
+                "helm",
+                List.of("lint", "--strict", Chart.FOLDER.toString(), "--values=" + Chart.FOLDER.resolve(values)));
+
+        assertThat(linted.orFail() + linted.err(), not(containsString("Fail")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        replica=3                                            | replica
+        controllers=2                                        | controllers
+        controllers=5                                        | 5 controllers need as many replicas
+        security.enabled=true                                | Set clusterId
+        security.enabled=true,certManager.enabled=true       | Set clusterId
+        certManager.enabled=true                             | has no effect
+        outside.kafkaHost=kafka-{node}.example.org           | Without logins
+        outside.kafkaHost=k.example.org,exposeWithoutLogins=true | needs {node}
+        objectStore.secret=keys                              | needs its url
+        settings.jofka\\.security\\.mode=enforce         | The chart decides the setting jofka.security.mode
+        settings.jofka\\.cluster\\.id=mine               | The chart decides the setting jofka.cluster.id
+        """)
+    void wrongValuesAreRejected(String values, String message) {
+        Commands.Result rendered = Chart.template(List.of("--set=" + values));
+
+        assertThat(rendered.exit(), not(0));
+        assertThat(rendered.err(), containsString(message));
+    }
+
+    @Test
+    void eachInstallationGetsItsOwnId() {
+        JsonNode first = object(Chart.render(List.of()), "ConfigMap/jofka-cluster");
+        JsonNode second = object(Chart.render(List.of()), "ConfigMap/jofka-cluster");
+
+        assertThat(first.path("data"), not(second.path("data")));
+        assertThat(
+                "a second rendering cannot replace it", first.path("immutable").asBoolean(), is(true));
+    }
+
+    @Test
+    void withoutLoginsOnlyTheNamespaceMayConnect() {
+        JsonNode policy = object(Chart.render(List.of()), "NetworkPolicy/jofka");
+
+        assertThat(policy.at("/spec/ingress/0/from").toString(), is("[{\"podSelector\":{}}]"));
+    }
+
+    /** An empty selector would stand for every pod of the namespace. */
+    @Test
+    void selectorsSelectTheNodes() {
+        Map<String, JsonNode> objects = Chart.render(List.of());
+        JsonNode labels = object(objects, "StatefulSet/jofka").at("/spec/template/metadata/labels");
+        List<JsonNode> selectors = objects.values().stream()
+                .filter(one -> one.has("spec"))
+                .map(one -> one.at(one.path("spec").has("podSelector") ? "/spec/podSelector" : "/spec/selector"))
+                .map(selector -> selector.has("matchLabels") ? selector.path("matchLabels") : selector)
+                .toList();
+
+        assertThat(labels.size(), is(1));
+        assertThat(selectors, hasSize(6));
+        assertThat(selectors, everyItem(is(labels)));
+    }
+
+    @Test
+    void variablesAreSettings() throws IOException {
+        List<String> known = new ArrayList<>(
+                List.of("JOFKA_CONFIG", "JOFKA_SERVER", "JOFKA_CACERT", "JOFKA_USER", "JOFKA_PASSWORD"));
+        Pattern.compile("(?m)^\\| `([a-z.-]+)`")
+                .matcher(Files.readString(Folders.root().resolve("docs/reference/config.md")))
+                .results()
+                .forEach(key -> known.add(key.group(1)
+                        .toUpperCase(Locale.ROOT)
+                        .replaceAll("[.-]", "_")
+                        .replaceFirst("_FILE$", "")));
+
+        List<String> used = object(Chart.render(List.of(PRODUCTION)), "StatefulSet/jofka")
+                .at("/spec/template/spec/containers/0/env")
+                .valueStream()
+                .map(variable -> variable.path("name").asText().replaceFirst("_FILE$", ""))
+                .filter(name -> !name.matches("POD_.*|CHOSEN_CLUSTER_ID"))
+                .toList();
+
+        assertThat(used, hasItem("JOFKA_PEER_TLS"));
+        assertThat(used, everyItem(is(in(known))));
+    }
+
+    @Test
+    void theCertificatesNameTheClusterAndAllAddresses() {
+        Map<String, JsonNode> objects = Chart.render(List.of(PRODUCTION, "--namespace=shop"));
+        String names =
+                object(objects, "Certificate/jofka-tls").at("/spec/dnsNames").toString();
+
+        assertThat(
+                object(objects, "Certificate/jofka-peer-tls").at("/spec/uris/0").asText(),
+                is("jofka://orders-main/node/all"));
+        for (String name :
+                List.of("jofka.shop.svc", "*.jofka-nodes.shop.svc", "kafka-4.example.org", "jofka.example.org")) {
+            assertThat(names, containsString('"' + name + '"'));
+        }
+    }
+
+    @Test
+    void theRulesAreTheAlerts() throws IOException {
+        JsonNode alerts = Chart.YAML.readTree(
+                Folders.root().resolve("deploy/observe/alerts.yaml").toFile());
+
+        assertThat(
+                object(Chart.render(List.of(PRODUCTION)), "PrometheusRule/jofka")
+                        .path("spec"),
+                is(alerts));
+    }
+}
