@@ -125,33 +125,6 @@ test('a job that may have crashed a worker runs alone', async () => {
   expect(events).toEqual(['+a', '-a', '+alone', '-alone', '+b', '-b']);
 });
 
-test('a job that ends while a receive is on its way is replaced at once, but never beyond the concurrency', async () => {
-  const late = after(1000).then(() => ({ results: [{}], records: [] }));
-  const { jofka, requests } = fakeQueue(['100', '200', '5000', '5000'], () =>
-    requests.length === 2 ? late : undefined,
-  );
-  const started: unknown[] = [];
-  jofka.worker({ queue: 'q', concurrency: 2 }, ({ value }) => started.push(value) && after(Number(value)));
-  await advance(900);
-  expect(started).toEqual(['100', '200', '5000']);
-});
-
-test('a job that runs alone waits for those that another receive brings', async () => {
-  const late = after(1000).then(() => ({ results: [{}], records: [{ value: '300', receipt: '300' }] }));
-  const { jofka, requests } = fakeQueue(
-    ['100', '200'],
-    () => [late, { results: [{}], records: [{ value: '50', receipt: '50', runAlone: true }] }][requests.length - 2],
-  );
-  const events: string[] = [];
-  jofka.worker({ queue: 'q', concurrency: 2 }, async ({ value }) => {
-    events.push(`+${value}`);
-    await after(Number(value));
-    events.push(`-${value}`);
-  });
-  await advance(2000);
-  expect(events.slice(4)).toEqual(['+300', '-300', '+50', '-50']);
-});
-
 test.each([
   ['a 403', () => rejection(403, 'FORBIDDEN'), 403],
   ['an outage that outlasts close', () => gateway(503), 503],

@@ -42,8 +42,6 @@ type Outcome = Omit<Acknowledgement, 'receipt'>;
 const GIVE_BACK: Outcome = { action: 'release', count: false };
 const MAX_REASON = 256;
 const MAX_RECEIVE = 1000;
-/** While one receive waits for its flush, another can replace the jobs that end meanwhile. */
-const PARALLEL_RECEIVES = 2;
 /** A receive is never cancelled, since that could strand locked jobs. So `close` may have to wait this long. */
 const MAX_WAIT_MS = 2000;
 
@@ -60,10 +58,6 @@ export class Worker<V = unknown> {
   readonly #running = new Set<Lock>();
   readonly #changed = new Condition();
   readonly #closing = new AbortController();
-  /** How many jobs the receives that are on their way have asked for. */
-  #asked = 0;
-  /** How many jobs that must run alone are waiting or running. No receive begins meanwhile. */
-  #alone = 0;
   #failure?: { error: unknown };
 
   /** @internal */
@@ -112,7 +106,7 @@ export class Worker<V = unknown> {
     };
     const deadline = new AbortController();
     const acknowledging = this.#acks.run(deadline.signal).catch(fail);
-    await Promise.all(Array.from({ length: PARALLEL_RECEIVES }, () => this.#receiveJobs().catch(fail)));
+    await this.#receiveJobs().catch(fail);
     await this.#changed.until(() => this.#running.size === 0);
     this.#acks.end();
     const timer = setTimeout(
@@ -126,58 +120,43 @@ export class Worker<V = unknown> {
     }
   }
 
-  get #freeSlots(): number {
-    return this.#alone > 0 ? 0 : this.#settings.concurrency - this.#running.size - this.#asked;
-  }
-
   async #receiveJobs(): Promise<void> {
     const { signal } = this.#closing;
-    for (let failures = 0; !signal.aborted; ) {
-      await this.#changed.until(() => signal.aborted || this.#freeSlots > 0);
+    const { concurrency, lockMs } = this.#settings;
+    for (let failures = 0; ; ) {
+      await this.#changed.until(() => signal.aborted || this.#running.size < concurrency);
       // Jobs that end together share one request.
       await nextTurn();
-      const count = Math.min(MAX_RECEIVE, this.#freeSlots);
-      if (signal.aborted || count <= 0) {
-        continue;
+      if (signal.aborted) {
+        return;
       }
       const sentMs = performance.now();
       let records: ReceivedRecord[] = [];
-      this.#asked += count;
       try {
-        ({ records } = await this.#acks.sendAlong((acks) => this.#receiveCall(acks, count)));
+        ({ records } = await this.#acks.sendAlong((acks) => this.#receiveCall(acks)));
         failures = 0;
       } catch (error) {
         if (!isRetriable(error)) {
           throw error;
         }
-        await this.#connection.backOff(this.#receiveCall([], count), error, ++failures, signal);
-      } finally {
-        this.#asked -= count;
-        this.#changed.notify();
+        await this.#connection.backOff(this.#receiveCall([]), error, ++failures, signal);
       }
-      const lockOf = (record: ReceivedRecord) => new Lock(this.#acks, record.receipt, this.#settings.lockMs, sentMs);
-      await Promise.all(records.map((record) => this.#start(record, lockOf(record))));
+      for (const record of records) {
+        const lock = new Lock(this.#acks, record.receipt, lockMs, sentMs);
+        if (record.runAlone) {
+          await this.#changed.until(() => signal.aborted || this.#running.size === 0);
+          await this.#runJob(record, lock);
+        } else {
+          void this.#runJob(record, lock);
+        }
+      }
     }
   }
 
-  /** Only a job that runs alone is awaited. It begins when no other job runs or can arrive. */
-  async #start(record: ReceivedRecord, lock: Lock): Promise<void> {
-    if (!record.runAlone) {
-      return void this.#runJob(record, lock);
-    }
-    this.#alone++;
-    const mayBegin = () => this.#closing.signal.aborted || this.#running.size + this.#asked === 0;
-    do {
-      await this.#changed.until(mayBegin);
-    } while (!mayBegin());
-    await this.#runJob(record, lock);
-    this.#alone--;
-    this.#changed.notify();
-  }
-
-  #receiveCall(acks: Acknowledgement[], maxRecords: number): Call<ReceiveResult> {
-    const { lockMs } = this.#settings;
+  #receiveCall(acks: Acknowledgement[]): Call<ReceiveResult> {
+    const { concurrency, lockMs } = this.#settings;
     const waitMs = Math.min(MAX_WAIT_MS, Math.floor(lockMs / 4));
+    const maxRecords = Math.min(MAX_RECEIVE, concurrency - this.#running.size);
     const request: ReceiveRequest = { ...formatsOf(this.#formats), acks, maxRecords, waitMs, lockMs };
     return {
       method: 'POST',
