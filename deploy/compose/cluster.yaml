@@ -1,5 +1,5 @@
 # Three nodes: docker compose -f cluster.yaml up
-# REST API and web console on http://localhost:8080, 8081 and 8082, Kafka on localhost:19091,localhost:19092,localhost:19093
+# REST API and web console on http://localhost:8080, 8081 and 8082, Kafka on 127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093
 # and on node1:9092,node2:9092,node3:9092 for other containers. Published on this machine only: callers are not
 # authenticated.
 x-node: &node
@@ -22,7 +22,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "1"
-      JOFKA_KAFKA_OUTSIDE: localhost:19091
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19091
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:19091:19091"]
     volumes: ["${FIRST_VOLUME:-node1}:/var/lib/jofka"]
   node2:
@@ -31,7 +31,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "2"
-      JOFKA_KAFKA_OUTSIDE: localhost:19092
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19092
     ports: ["127.0.0.1:8081:8080", "127.0.0.1:19092:19092"]
     volumes: ["node2:/var/lib/jofka"]
   node3:
@@ -40,7 +40,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "3"
-      JOFKA_KAFKA_OUTSIDE: localhost:19093
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19093
     ports: ["127.0.0.1:8082:8080", "127.0.0.1:19093:19093"]
     volumes: ["node3:/var/lib/jofka"]
 volumes:

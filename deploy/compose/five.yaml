@@ -1,6 +1,6 @@
 # Five controllers and three brokers: docker compose -f five.yaml up
 # Two controllers can fail at the same time. REST API and web console on http://localhost:8080, 8081 and 8082, Kafka on
-# localhost:19091,localhost:19092,localhost:19093 and on broker1:9092,broker2:9092,broker3:9092 for other containers.
+# 127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093 and on broker1:9092,broker2:9092,broker3:9092 for other containers.
 # Published on this machine only: callers are not authenticated. Needs 4 GB of memory.
 x-node: &node
   image: ${JOFKA_IMAGE:-jofka}
@@ -63,7 +63,7 @@ services:
       <<: *settings
       SERVER_NODE_ID: "1"
       SERVER_ROLES: broker
-      JOFKA_KAFKA_OUTSIDE: localhost:19091
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19091
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:19091:19091"]
     volumes: ["broker1:/var/lib/jofka"]
   broker2:
@@ -73,7 +73,7 @@ services:
       <<: *settings
       SERVER_NODE_ID: "2"
       SERVER_ROLES: broker
-      JOFKA_KAFKA_OUTSIDE: localhost:19092
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19092
     ports: ["127.0.0.1:8081:8080", "127.0.0.1:19092:19092"]
     volumes: ["broker2:/var/lib/jofka"]
   broker3:
@@ -83,7 +83,7 @@ services:
       <<: *settings
       SERVER_NODE_ID: "3"
       SERVER_ROLES: broker
-      JOFKA_KAFKA_OUTSIDE: localhost:19093
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19093
     ports: ["127.0.0.1:8082:8080", "127.0.0.1:19093:19093"]
     volumes: ["broker3:/var/lib/jofka"]
 volumes:

@@ -46,7 +46,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "1"
-      JOFKA_KAFKA_OUTSIDE: localhost:19091
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19091
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:19091:19091"]
     volumes: ["node1:/var/lib/jofka"]
   node2:
@@ -55,7 +55,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "2"
-      JOFKA_KAFKA_OUTSIDE: localhost:19092
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19092
     ports: ["127.0.0.1:8081:8080", "127.0.0.1:19092:19092"]
     volumes: ["node2:/var/lib/jofka"]
   node3:
@@ -64,7 +64,7 @@ services:
     environment:
       <<: *settings
       SERVER_NODE_ID: "3"
-      JOFKA_KAFKA_OUTSIDE: localhost:19093
+      JOFKA_KAFKA_OUTSIDE: 127.0.0.1:19093
     ports: ["127.0.0.1:8082:8080", "127.0.0.1:19093:19093"]
     volumes: ["node3:/var/lib/jofka"]
 volumes:

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class ContainerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
-    private static final String OUTSIDE = "localhost:19091,localhost:19092,localhost:19093";
+    private static final String OUTSIDE = "127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093";
 
     @BeforeAll
     static void buildImages() {
@@ -145,7 +145,7 @@ class ContainerIT {
         three.start("node2");
         assertThat(three.address("node2"), not(address));
         three.awaitSync("node1");
-        KafkaOutside.produce("localhost:19092", "t", "none", "after");
+        KafkaOutside.produce("127.0.0.1:19092", "t", "none", "after");
         assertThat(readInside(three, "node2:9092", "t"), containsInAnyOrder("before", "meanwhile", "after"));
     }
 

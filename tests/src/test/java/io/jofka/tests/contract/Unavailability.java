@@ -31,6 +31,10 @@ final class Unavailability {
     /** Whether the request itself is the reason for the answer. */
     static boolean isCausedBy(Call call, AnswerCheck.Answer answer) {
         String operation = call.operation().id();
+        if (operation.equals("getStoppable")) {
+            // its answer while replicas that earlier requests have moved are catching up
+            return answer.status() == 503;
+        }
         if (answer.status() != 501 && !answer.json().path("retriable").asBoolean()) {
             return false;
         }

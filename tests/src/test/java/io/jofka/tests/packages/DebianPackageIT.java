@@ -7,7 +7,10 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.jofka.tests.harness.Await;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -106,5 +109,55 @@ class DebianPackageIT {
         String topics =
                 "curl -sS --cacert ca.crt -u admin:$(cat admin.password) https://$(hostname -f):8080/api/v1/topics";
         assertThat(host.run("cd /var/lib/jofka/security; " + topics), containsString("\"first\""));
+    }
+
+    /** The two other nodes stand for other machines. */
+    @Test
+    @Order(8)
+    void theSecureServiceGrowsToThreeNodesThatRenewTheirCertificates() throws IOException {
+        String certificates =
+                Page.block("docs/operate/controllers.md", "SecureGrowthIT has three directories -->\n```sh", "```");
+        String asService = "cd /var/lib/jofka; export JOFKA_PROFILE=security/profile; runuser -u jofka -- ";
+        host.run("cat >/tmp/certificates <<'END'\n" + certificates.replace("./jofka", "jofka") + "\nEND\n" + asService
+                + "sh -e /tmp/certificates");
+        String cluster = " server.cluster.peers=1@localhost:9190,2@localhost:9200,3@localhost:9210 jofka.cluster.id="
+                + host.run(asService + "jofka node cluster-id").strip();
+        host.run("echo 'OPTIONS=\"--secure server.address=0.0.0.0" + cluster
+                + "\"' >>/etc/default/jofka; systemctl restart jofka");
+        for (int node : List.of(2, 3)) {
+            host.run("mkdir /srv/%1$d; tar -C /srv/%1$d -xf /var/lib/jofka/for-node-%1$d.tar; ".formatted(node)
+                    + otherNode(node, "--secure" + cluster));
+        }
+        host.run(READY.replace("localhost", "-k https://localhost") + asService
+                + "jofka node resilience --repair --within 300");
+
+        host.run(
+                asService
+                        + "jofka certs security 1 2 3 --renew; for n in 2 3; do cp security/node-$n/* /srv/$n/security/node-$n; done");
+        awaitJournal("node-3", "uses a new certificate");
+        host.run("systemctl restart jofka; " + READY.replace("localhost", "-k https://localhost"));
+        host.run("mkdir /srv/4; " + otherNode(4, cluster));
+
+        awaitJournal("node-4", "it requires TLS");
+        for (int port : List.of(8080, 8090, 8100)) {
+            String topics =
+                    "curl -sS --cacert /var/lib/jofka/security/ca.crt https://localhost:" + port + "/api/v1/topics";
+            assertThat(host.run(topics), containsString("UNAUTHENTICATED"));
+        }
+        assertThat(host.run(asService + CONSUME), endsWith("hello\n"));
+    }
+
+    private static String otherNode(int node, String options) {
+        int offset = 10 * (node - 1);
+        return "systemd-run --unit=node-%1$d --working-directory=/srv/%1$d jofka up server.node-id=%1$d server.port=%2$d jofka.kafka.port=%3$d jofka.peer.port=%4$d %5$s"
+                .formatted(node, 8080 + offset, 9092 + offset, 9190 + offset, options);
+    }
+
+    private static void awaitJournal(String unit, String text) {
+        String journal = "journalctl --unit=" + unit;
+        Await.until(
+                Duration.ofMinutes(2),
+                () -> text + " in " + host.run(journal),
+                () -> host.run(journal).contains(text));
     }
 }
