@@ -57,7 +57,7 @@ security:
 # Lets cert-manager create and renew tls.secret and security.peerSecret, from an authority that belongs to this installation.
 certManager:
   enabled: false
-  # Another issuer for the certificate that clients see, such as {kind: ClusterIssuer, name: company}.
+  # Another issuer for the certificate that clients see, such as {kind: ClusterIssuer, name: company}. It must put ca.crt into the secret.
   issuerRef: {}
   # Further names for that certificate.
   dnsNames: []

@@ -13,6 +13,18 @@
 {{ if and .Values.security.enabled (ne .Values.security.mode "observe") }}yes{{ end }}
 {{- end }}
 
+{{/*
+The labels of the pods that everybody may reach. During a rollout that turns on logins, the old pods still serve
+everybody, so only the new ones have the second label.
+*/}}
+{{- define "jofka.exposed" -}}
+{{- if and (include "jofka.logins" .) (not .Values.exposeWithoutLogins) -}}
+{app.kubernetes.io/name: {{ .Release.Name | quote }}, jofka.io/logins: required}
+{{- else -}}
+{{ include "jofka.selector" . }}
+{{- end }}
+{{- end }}
+
 {{- define "jofka.tlsSecret" -}}
 {{ .Values.tls.secret | default (print .Release.Name "-tls") }}
 {{- end }}

@@ -7,7 +7,17 @@
 {{- if lt (int $values.replicas) $controllers }}
   {{- fail (printf "%d controllers need as many replicas" $controllers) }}
 {{- end }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "spec" "replicas" 0 | int }}
+{{- /* what runs now; nothing if the chart is rendered without a cluster */}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+{{- $running := dig "spec" "replicas" 0 $set | int }}
+{{- if and $values.security.enabled (eq $values.security.peerTls "required") (gt $running 1) (not (toJson $set.spec | contains "JOFKA_PEER_TLS_DIR")) }}
+  {{- fail "The running nodes have no TLS between them, so a node that requires it could not join. First upgrade with security.peerTls=optional (docs/operate/kubernetes.md)" }}
+{{- end }}
+{{- range $name := ternary (list (include "jofka.tlsSecret" .) (include "jofka.peerSecret" .)) list $values.certManager.enabled }}
+  {{- if lookup "v1" "Secret" $.Release.Namespace $name | dig "data" "tls.p12" "" }}
+    {{- fail (printf "The secret %s has a certificate of your own authority, which clients and nodes trust. cert-manager would replace it with one of another" $name) }}
+  {{- end }}
+{{- end }}
 {{- if and (ge $running 3) (lt (int $values.replicas) 3) (not $values.controllers) }}
   {{- fail "With fewer than three nodes, the controllers would lose their majority. First remove the others as docs/operate/controllers.md shows, and then set controllers=1" }}
 {{- end }}
@@ -35,6 +45,6 @@
 {{- range $key, $_ := $values.settings }}
   {{- $variable := regexReplaceAll "[.-]" $key "_" | upper }}
   {{- if or (has $variable $variables) (regexMatch "^(SERVER_(PORT|ADDRESS)|JOFKA_(DATA_DIR|KAFKA_PORT|PEER_PORT|SECURITY_MODE|TLS_DIR|PEER_TLS))$" $variable) }}
-    {{- fail (printf "The chart decides the setting %s. Remove it from settings, and use the chart's value for it" $key) }}
+    {{- fail (printf "The chart decides the setting %s. Remove it from settings; values.yaml shows what you can change" $key) }}
   {{- end }}
 {{- end }}

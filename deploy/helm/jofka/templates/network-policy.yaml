@@ -1,7 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $selector := include "jofka.selector" . }}
-{{- $isOpen := or (include "jofka.logins" .) .Values.exposeWithoutLogins }}
-{{- $clients := .Values.networkPolicy.clients | default (empty $isOpen | ternary (list (dict "podSelector" dict)) list) -}}
+{{- $clients := .Values.networkPolicy.clients | default (ternary list (list (dict "podSelector" dict)) .Values.exposeWithoutLogins) -}}
 # A rule without "from" admits everybody. Only nodes reach the internal ports. Not every network enforces such policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -35,4 +34,22 @@ spec:
       ports:
         - {port: rest}
     {{- end }}
+{{- if and (ne (include "jofka.exposed" .) $selector) (not .Values.networkPolicy.clients) }}
+---
+# Everybody reaches the pods that require a login.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ .Release.Name }}-logins
+  labels: {{ $selector }}
+spec:
+  podSelector:
+    matchLabels: {{ include "jofka.exposed" . }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - {port: rest}
+        - {port: kafka}
+        - {port: kafka-outside}
+{{- end }}
 {{- end }}

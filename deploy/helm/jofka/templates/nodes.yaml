@@ -31,7 +31,7 @@ spec:
     matchLabels: {{ $selector }}
   template:
     metadata:
-      labels: {{ $selector }}
+      labels: {{ include "jofka.exposed" . }}
       {{- with $annotations }}
       annotations: {{ toJson . }}
       {{- end }}

@@ -15,7 +15,7 @@ spec:
   externalTrafficPolicy: Local
   # A node that waits before its stop still leads partitions.
   publishNotReadyAddresses: true
-  selector: {statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $node }}}
+  selector: {{ include "jofka.exposed" $ | fromYaml | merge (dict "statefulset.kubernetes.io/pod-name" (print $name "-" $node)) | toJson }}
   ports:
     - {name: kafka-outside, port: {{ int $outside.kafkaPort }}, targetPort: kafka-outside}
 {{- end }}
@@ -32,7 +32,7 @@ metadata:
 spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
-  selector: {{ include "jofka.selector" . }}
+  selector: {{ include "jofka.exposed" . }}
   ports:
     - {name: rest, port: {{ empty (include "jofka.tls" .) | ternary 80 443 }}, targetPort: rest}
 {{- end }}

@@ -10,6 +10,7 @@ spec:
   externalTrafficPolicy: Local
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/name: jofka
     statefulset.kubernetes.io/pod-name: jofka-0
   ports:
     - name: kafka-outside
@@ -27,6 +28,7 @@ spec:
   externalTrafficPolicy: Local
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/name: jofka
     statefulset.kubernetes.io/pod-name: jofka-1
   ports:
     - name: kafka-outside
@@ -44,6 +46,7 @@ spec:
   externalTrafficPolicy: Local
   publishNotReadyAddresses: true
   selector:
+    app.kubernetes.io/name: jofka
     statefulset.kubernetes.io/pod-name: jofka-2
   ports:
     - name: kafka-outside

@@ -13,6 +13,7 @@ import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.security.AccessControl;
+import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AuditLog;
 import io.jofka.node.security.AuditedOffsets;
 import io.jofka.node.security.Authenticator;
@@ -24,6 +25,7 @@ import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Settings;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -126,11 +128,27 @@ final class UserAccess {
     /** Creates the users of the file if the cluster has none yet: otherwise nobody could log in to create them. */
     private void createFirstUsers() throws InterruptedException, ExecutionException {
         String file = settings.text(FIRST_USERS);
-        if (accounts.users().isEmpty() && !file.isEmpty()) {
-            List<BootstrapUsers.Entry> users = BootstrapUsers.read(settings.path(FIRST_USERS));
+        // a cluster that is being secured may have users, but none who could manage it afterwards
+        AccessPolicy policy = control.authorizer().policy();
+        boolean lacksSuperUser = control.authorizer().enforcement() == AccessPolicy.Enforcement.OBSERVE
+                && !hasSuperUser(policy)
+                && !file.isEmpty()
+                && Files.exists(settings.path(FIRST_USERS));
+        if (lacksSuperUser || (accounts.users().isEmpty() && !file.isEmpty())) {
+            boolean hasUsers = !accounts.users().isEmpty();
+            List<BootstrapUsers.Entry> users = BootstrapUsers.read(settings.path(FIRST_USERS)).stream()
+                    .filter(user -> !hasUsers || policy.superUsers().contains("User:" + user.name()))
+                    .toList();
             for (int from = 0; from < users.size(); from += CREATED_AT_ONCE) {
                 create(users.subList(from, Math.min(users.size(), from + CREATED_AT_ONCE)), file);
             }
+        }
+        if (!file.isEmpty() && !policy.superUsers().isEmpty() && !hasSuperUser(policy)) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "SECURITY: no super user has a password, and " + file
+                            + " counts only while the cluster has no users;"
+                            + " docs/operate/security.md shows how to set one");
         }
         if (!settings.isSet(AccessSettings.MODE) && !accounts.users().isEmpty() && file.isEmpty()) {
             LOGGER.log(
@@ -145,6 +163,11 @@ final class UserAccess {
                             + FIRST_USERS + " to a file with lines of the form user:password.",
                     null);
         }
+    }
+
+    private boolean hasSuperUser(AccessPolicy policy) {
+        return images.current().users().names().stream()
+                .anyMatch(name -> policy.superUsers().contains("User:" + name));
     }
 
     /** With one change: if the node stopped in between, the next start would find users and create no more. */

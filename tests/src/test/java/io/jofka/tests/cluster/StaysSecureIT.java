@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,22 @@ class StaysSecureIT {
                         .getMessage(),
                 containsString(
                         "The cluster is secure, but this node lacks jofka.security.mode=enforce or authenticated"));
+    }
+
+    @Test
+    void aClusterWithUsersGetsItsSuperUserWhileItIsBeingSecured(@TempDir Path scratch) throws IOException {
+        Path users = Files.writeString(scratch.resolve("users"), "admin:%1$s\ngone:%1$s\n".formatted(PASSWORD));
+        NodeOptions open = NodeOptions.fresh("being-secured").withData(scratch.resolve("data"));
+        TestNode first = TestNode.start(open);
+        first.api().put("/users/app", "{}").orFail();
+        first.stop();
+
+        try (TestNode observing = TestNode.start(open.withProperty("jofka.security.mode", "observe")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString()))) {
+            assertThat(observing.api().get("/users").json().findValuesAsText("name"), is(List.of("admin", "app")));
+            turnOff(observing, "admin").orFail();
+        }
     }
 
     @Test

@@ -81,6 +81,30 @@ class ChartTest {
         assertThat(policy.at("/spec/ingress/0/from").toString(), is("[{\"podSelector\":{}}]"));
     }
 
+    @Test
+    void onlyPodsThatRequireLoginsAreOpenToEverybody() {
+        Map<String, JsonNode> objects = Chart.render(List.of(PRODUCTION));
+        String logins = "jofka.io/logins";
+
+        assertThat(
+                object(objects, "NetworkPolicy/jofka")
+                        .at("/spec/ingress")
+                        .valueStream()
+                        .allMatch(rule -> rule.has("from")),
+                is(true));
+        for (String key : List.of(
+                "StatefulSet/jofka",
+                "NetworkPolicy/jofka-logins",
+                "Service/jofka-outside-0",
+                "Service/jofka-outside-rest")) {
+            assertThat(key, object(objects, key).findValuesAsText(logins), is(List.of("required")));
+        }
+        JsonNode observing = object(
+                Chart.render(List.of("--set=clusterId=c,security.enabled=true,security.mode=observe")),
+                "StatefulSet/jofka");
+        assertThat(observing.findValuesAsText(logins), is(List.of()));
+    }
+
     /** An empty selector would stand for every pod of the namespace. */
     @Test
     void selectorsSelectTheNodes() {

@@ -123,6 +123,19 @@ class HelmInstallIT {
     }
 
     @Test
+    void aRunningClusterIsSecuredInTwoStepsAndKeepsItsAuthority() {
+        String upgrade = "helm upgrade --install jofka \"$CHART\" --create-namespace -n running";
+        String secure = upgrade + " --set security.enabled=true";
+        run(upgrade + " && kubectl create secret generic jofka-tls --from-literal=tls.p12=own -n running");
+
+        assertThat(rejection(secure), containsString("First upgrade with security.peerTls=optional"));
+        run(secure + ",security.peerTls=optional && " + secure);
+
+        assertThat(
+                rejection(secure + ",certManager.enabled=true"), containsString("a certificate of your own authority"));
+    }
+
+    @Test
     void theChartTakesOverAnInstallationOfKustomizeOnlyWithItsId() {
         run("kubectl create namespace older && kubectl apply -n older -k \"$CHART/../../kubernetes/base\"");
         String claim = """

@@ -158,6 +158,8 @@ class RestoreChecksIT {
             Shell shell = new Shell(cluster.node(1), other);
             String restore = "JOFKA_USER=admin JOFKA_PASSWORD=admin-secret jofka restore file:" + other;
             shell.run(restore + " --dry-run").orFail();
+            // otherwise the weaker node below would not start
+            shell.run("jofka config set --all-nodes security.required=off").orFail();
             cluster.node(3).stop();
             assertThat(shell.run(restore).err(), containsString("Node 3 does not answer"));
             cluster.reconfigure(3, options -> options.withProperty("jofka.security.mode", "observe"));
