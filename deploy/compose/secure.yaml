@@ -23,17 +23,26 @@ services:
       - |
         single=/var/lib/jofka/security
         chown 10001:0 /var/lib/jofka
-        if [ ! -f security/ca.crt ] && [ -f $$single/ca.crt ]; then
+        if [ -f $$single/ca.crt ]; then
+          [ -f security/ca.crt ] || { rm -rf taken && cp -r $$single taken && mv -T taken security; }
+          if [ "$$(<security/ca.crt)" != "$$(<$$single/ca.crt)" ]; then
+            echo "The volume authority has another authority than the single node had. If it is from a start without FIRST_VOLUME, delete that volume."
+            echo "If clients trust it, run: docker compose run --rm --entrypoint rm certificates $$single/ca.crt"
+            exit 1
+          fi
           echo "The cluster keeps the authority and the password of the single node."
-          rm -rf taken && cp -r $$single taken && mv -T taken security
+          [ ! -f security/ca.p12 ] || rm -f $$single/ca.p12 $$single/ca.password
+          mv $$single/ca.crt $$single/ca.crt.taken
         fi
         if [ ! -f security/ca.crt ] && [ -f /node-1/ca.crt ]; then
           echo "The volume authority is empty, so the nodes keep their certificates, and these cannot be renewed."
           [ "$$*" = --admin ]
           exit
         fi
-        jofka certs security 1=node1 2=node2 3=node3 --cluster '${JOFKA_CLUSTER_ID:-compose}' --admin "$$@"
-        if [ "$$(md5sum <security/ca.p12)" = "$$(md5sum <$$single/ca.p12)" ]; then rm -f $$single/ca.p12 $$single/ca.password; fi 2>/dev/null
+        # without the variable, existing certificates keep their cluster
+        id='${JOFKA_CLUSTER_ID:-}'
+        [ -n "$$id" ] || [ -d security/node-2 ] || id=compose
+        jofka certs security 1=node1 2=node2 3=node3 $${id:+--cluster "$$id"} --admin "$$@"
         for node in node-1 node-2 node-3; do
           cp -r security/$$node security/ca.crt security/users security/admin.password /$$node/
           if [ -f security/protect-typed-topics ]; then echo true; else echo false; fi >/$$node/protect-typed-topics

@@ -71,7 +71,7 @@ public final class CertificateCommand {
             err.println("jofka: " + e.getMessage());
             err.print(USAGE);
             return 2;
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException | GeneralSecurityException | StartFailure e) {
             err.println("jofka: the certificates cannot be created: "
                     + (e instanceof IOException file ? TextFiles.describe(file) : e.getMessage()));
             return 1;

@@ -96,9 +96,8 @@ public final class CertificateDirectory {
 
     private Issued authority() throws IOException, GeneralSecurityException {
         if (!hasKey(directory)) {
-            throw new GeneralSecurityException(
-                    directory + " lacks the key of its certificate authority. Put " + CURRENT + " and " + PASSWORD
-                            + " back, or run the command where they are. Nobody would trust a new authority.");
+            throw new GeneralSecurityException(directory + " lacks the key of its certificate authority. Put " + CURRENT
+                    + " and " + PASSWORD + " back for this command. Nobody would trust a new authority.");
         }
         return read(directory.resolve(CURRENT), directory.resolve(PASSWORD));
     }
@@ -235,6 +234,11 @@ public final class CertificateDirectory {
      */
     boolean addNode(int id, List<String> names, boolean renew) throws IOException, GeneralSecurityException {
         Path store = directory.resolve("node-" + id).resolve(NODE_KEYS);
+        if (renew && names.isEmpty() && !Files.exists(store)) {
+            throw new GeneralSecurityException(directory + " has no certificate of node " + id
+                    + ", so its names and its cluster are unknown." + " Renew it in the folder that has node-" + id
+                    + ", or give both, as in " + id + "=HOST --cluster ID.");
+        }
         List<String> more = new ArrayList<>(names);
         if (Files.exists(store) && (!renew || names.isEmpty())) {
             X509Certificate before = certificate(id);

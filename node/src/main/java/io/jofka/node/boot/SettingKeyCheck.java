@@ -83,6 +83,7 @@ final class SettingKeyCheck {
             "CONFIG",
             "HEAP",
             "HOME",
+            "IMAGE",
             "OPTS",
             "PASSWORD",
             "PASSWORD_FILE",

@@ -139,6 +139,7 @@ final class UserAccess {
             List<BootstrapUsers.Entry> users = BootstrapUsers.read(settings.path(FIRST_USERS)).stream()
                     .filter(user -> !hasUsers || policy.superUsers().contains("User:" + user.name()))
                     .toList();
+            AdminUserFiles.requireSamePassword(settings.path(FIRST_USERS), users);
             for (int from = 0; from < users.size(); from += CREATED_AT_ONCE) {
                 create(users.subList(from, Math.min(users.size(), from + CREATED_AT_ONCE)), file);
             }

@@ -138,6 +138,21 @@ final class CertificateCommandTest {
         assertThat(run(made, "2", "--admin"), is(0));
         assertThat(Files.readString(directory.resolve("made/admin.password")), is(password));
         assertThat(printed.toString(StandardCharsets.UTF_8), containsString("password of the user admin (kept)"));
+
+        Files.delete(directory.resolve("made/admin.password"));
+        assertThat(run(made, "--admin"), is(0));
+        assertThat(Files.readString(directory.resolve("made/admin.password")), is(password));
+    }
+
+    @Test
+    void aRenewalDoesNotGuessTheNamesOfANode() throws Exception {
+        String made = directory.resolve("made").toString();
+        run(made, "1=kafka.example.com");
+        Files.move(directory.resolve("made/node-1"), directory.resolve("elsewhere"));
+
+        assertThat(run(made, "1", "--renew"), is(1));
+        assertThat(printed.toString(StandardCharsets.UTF_8), containsString("its names and its cluster are unknown"));
+        assertThat(run(made, "1=kafka.example.com", "--renew"), is(0));
     }
 
     @Test

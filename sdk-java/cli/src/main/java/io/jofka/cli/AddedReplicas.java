@@ -66,10 +66,15 @@ record AddedReplicas(Main main) {
         }
     }
 
-    static List<ReplicaMove> plan(String topic, List<Partition> partitions, List<Node> brokers, int wanted) {
-        List<Node> online = brokers.stream()
+    /** Those that can get replicas now. */
+    static List<Node> online(List<Node> brokers) {
+        return brokers.stream()
                 .filter(node -> !node.fenced() && !node.draining())
                 .toList();
+    }
+
+    static List<ReplicaMove> plan(String topic, List<Partition> partitions, List<Node> brokers, int wanted) {
+        List<Node> online = online(brokers);
         Map<Integer, Integer> added = new HashMap<>();
         List<ReplicaMove> moves = new ArrayList<>();
         for (Partition partition : partitions) {

@@ -21,6 +21,7 @@ final class ResilienceRepair {
     private static final Pattern SET =
             Pattern.compile("jofka config set --topic (\\S+) (min\\.insync\\.replicas)=(\\d+)");
     private static final String BALANCE = "jofka node balance";
+    private static final int REPLICAS = 3;
 
     private final Main main;
     private final Set<String> tried = new HashSet<>();
@@ -29,10 +30,11 @@ final class ResilienceRepair {
         this.main = main;
     }
 
-    private static List<String> steps(Resilience found) {
+    private static List<String> steps(Resilience found, boolean canReplicate) {
         return found.risks().stream()
                 .map(ResilienceRisk::command)
                 .filter(Objects::nonNull)
+                .filter(command -> canReplicate || !REPLICATE.matcher(command).find())
                 .flatMap(command -> List.of(command.split(" && ", -1)).stream())
                 .filter(step ->
                         REPLICATE.matcher(step).matches() || SET.matcher(step).matches() || step.equals(BALANCE))
@@ -40,13 +42,16 @@ final class ResilienceRepair {
     }
 
     static boolean applies(Resilience found) {
-        return !steps(found).isEmpty();
+        return !steps(found, true).isEmpty();
     }
 
     /** Returns whether it has started a repair. A step that fails is reported, and the others continue. */
     boolean start(Resilience found) {
         boolean hasStarted = false;
-        for (String step : steps(found)) {
+        // brokers may still be starting, and a repair that waits for them must not have begun
+        boolean canReplicate = applies(found)
+                && AddedReplicas.online(new AddedReplicas(main).brokers()).size() >= REPLICAS;
+        for (String step : steps(found, canReplicate)) {
             if (tried.add(step)) {
                 try {
                     run(step);

@@ -3,6 +3,7 @@ package io.jofka.tests.cluster;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.cli.Shell;
@@ -87,6 +88,11 @@ final class GrowingCluster implements AutoCloseable {
     }
 
     void growToThree() {
+        run(1, "! jofka node resilience --repair");
+        assertThat(
+                "no repair begins on one node",
+                read(1, "/topics/orders").at("/configs/min.insync.replicas").asText(),
+                not("2"));
         list(List.of(1, 2, 3));
         node(1).stop();
         start(List.of(1, 2, 3));

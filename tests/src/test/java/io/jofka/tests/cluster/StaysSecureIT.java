@@ -68,6 +68,20 @@ class StaysSecureIT {
     }
 
     @Test
+    void aNewClusterDoesNotGetARetiredPassword(@TempDir Path scratch) throws IOException {
+        Path users = Files.writeString(scratch.resolve("users"), "admin:the retired password\n");
+        Files.writeString(scratch.resolve("admin.password"), PASSWORD + "\n");
+        NodeOptions options = NodeOptions.fresh("retired")
+                .withData(scratch.resolve("data"))
+                .withProperty("jofka.security.bootstrap-file", users.toString());
+
+        assertThat(
+                assertThrows(RuntimeException.class, () -> TestNode.start(options))
+                        .getMessage(),
+                containsString("has another password for admin"));
+    }
+
+    @Test
     void noNodeStartsWithoutLoginsUntilASuperUserAllowsIt(@TempDir Path scratch) throws IOException {
         Path users = Files.writeString(scratch.resolve("users"), "admin:%1$s\nann:%1$s\n".formatted(PASSWORD));
         int port = Ports.pair();

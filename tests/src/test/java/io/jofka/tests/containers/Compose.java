@@ -73,9 +73,9 @@ final class Compose implements AutoCloseable {
         compose("down", new String[0], "--timeout=" + STOP_SECONDS);
     }
 
-    /** Runs a service until it ends. */
-    void runOnce(String service, String argument) {
-        compose("run", new String[] {service, argument}, "--rm", "-T");
+    /** Runs a service until it ends, and returns its output. */
+    static String runOnce(List<String> files, Map<String, String> variables, String service, String argument) {
+        return new Compose(files, 0, variables).compose("run", new String[] {service, argument}, "--rm", "-T");
     }
 
     /** Restarts a service and waits until all replicas are in sync. */
@@ -123,7 +123,7 @@ final class Compose implements AutoCloseable {
     }
 
     /** podman-compose always exits with 0, so callers check what the containers do. */
-    private void compose(String verb, String[] services, String... options) {
+    private String compose(String verb, String[] services, String... options) {
         List<String> all = new ArrayList<>(List.of("--project-name=" + Podman.PROJECT));
         all.addAll(files);
         all.add(verb);
@@ -131,7 +131,7 @@ final class Compose implements AutoCloseable {
         all.addAll(Arrays.asList(services));
         Commands.Result result = Podman.run("podman-compose", new byte[0], variables, all.toArray(String[]::new));
         System.out.println(result.err());
-        result.orFail();
+        return result.orFail();
     }
 
     @Override

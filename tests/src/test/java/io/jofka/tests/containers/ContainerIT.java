@@ -241,13 +241,22 @@ class ContainerIT {
                 () -> Strangers.log(Compose.container("node1")).contains("The cluster is secure"));
         open.down();
 
-        Compose three = Compose.up(List.of("cluster.yaml", "secure.yaml"), 0, variables);
+        List<String> files = List.of("cluster.yaml", "secure.yaml");
+        Compose.runOnce(files, Map.of("JOFKA_CLUSTER_ID", id), "certificates", "--admin");
+        assertThat(
+                "after a start without FIRST_VOLUME",
+                Compose.runOnce(files, variables, "certificates", "--admin"),
+                containsString("delete that volume"));
+        podman("volume", "rm", Podman.PROJECT + "_authority");
+
+        Compose three = Compose.up(files, 0, variables);
         List<String> nodes = List.of("node1", "node2", "node3");
+        three.exec("node1", "jofka", "node", "resilience", "--repair", "--within", "600", "--timeout", "120");
         assertNeedLogin(nodes);
         Strangers.assertNoNodeJoins(Podman.PROJECT + "_default", id, "1@node1:9190");
-        three.exec("node1", "jofka", "node", "resilience", "--repair", "--within", "600");
 
-        three.runOnce("certificates", "--renew");
+        // as in a terminal that lacks the variables
+        Compose.runOnce(files, Map.of(), "certificates", "--renew");
         for (String node : nodes) {
             Await.until(
                     DEADLINE,
