@@ -62,40 +62,42 @@
     <version.helidon>4.5.0</version.helidon>
     <version.helidon.mp>4.4.0</version.helidon.mp>
     <version.kafka>4.4.0</version.kafka>
-    <version.kafka.tools>4.3.1</version.kafka.tools>
-    <version.h2>2.5.252</version.h2>
-    <version.pcollections>4.0.2</version.pcollections>
+    <version.h2>2.6.260</version.h2>
+    <version.pcollections>5.0.0</version.pcollections>
     <version.cron-utils>9.2.1</version.cron-utils>
-    <version.re2j>1.8</version.re2j>
-    <version.nimbus-jose-jwt>10.10</version.nimbus-jose-jwt>
-    <version.grpc>1.73.0</version.grpc>
-    <version.fastcsv>4.1.0</version.fastcsv>
+    <version.re2j>1.9</version.re2j>
+    <version.nimbus-jose-jwt>10.11.2</version.nimbus-jose-jwt>
+    <version.grpc>1.86.0</version.grpc>
+    <version.netty>4.2.22.Final</version.netty>
+    <!-- Avro needs Jackson 2, so the validator of JSON Schema stays on its line for that version -->
+    <version.jackson>2.23.1</version.jackson>
+    <version.fastcsv>4.4.1</version.fastcsv>
     <version.picocli>4.7.7</version.picocli>
-    <version.protobuf>4.36.2</version.protobuf>
-    <version.micrometer>1.14.5</version.micrometer>
+    <version.protobuf>4.37.1</version.protobuf>
+    <version.micrometer>1.18.1</version.micrometer>
     <!-- as in micrometer-registry-prometheus -->
-    <version.prometheus>1.3.6</version.prometheus>
-    <version.lz4>1.10.1</version.lz4>
-    <version.zstd>1.5.6-10</version.zstd>
-    <version.snappy>1.1.10.7</version.snappy>
-    <version.jspecify>1.0.0</version.jspecify>
-    <version.errorprone>2.52.0</version.errorprone>
-    <version.nullaway>0.14.3</version.nullaway>
-    <version.swagger-ui>5.34.1</version.swagger-ui>
-    <version.junit>5.14.4</version.junit>
+    <version.prometheus>1.10.0</version.prometheus>
+    <version.lz4>1.17.1</version.lz4>
+    <version.zstd>1.6.0-3</version.zstd>
+    <version.snappy>1.1.10.13</version.snappy>
+    <version.jspecify>1.0.1</version.jspecify>
+    <version.errorprone>2.54.0</version.errorprone>
+    <version.nullaway>0.14.4</version.nullaway>
+    <version.swagger-ui>5.36.0</version.swagger-ui>
+    <version.junit>5.14.5</version.junit>
     <version.hamcrest>3.0</version.hamcrest>
-    <version.archunit>1.5.0</version.archunit>
+    <version.archunit>1.5.1</version.archunit>
     <version.lincheck>3.7</version.lincheck>
-    <version.openapi-generator>7.25.0</version.openapi-generator>
+    <version.openapi-generator>7.27.0</version.openapi-generator>
     <version.json-schema>2.0.8</version.json-schema>
     <version.avro>1.12.2</version.avro>
-    <version.awssdk>2.59.7</version.awssdk>
+    <version.awssdk>2.61.10</version.awssdk>
     <version.wire>7.2.2</version.wire>
     <version.cel>0.15.0</version.cel>
     <version.smallrye-messaging>4.36.0</version.smallrye-messaging>
-    <version.mutiny>3.1.0</version.mutiny>
+    <version.mutiny>3.3.0</version.mutiny>
     <version.jmh>1.37</version.jmh>
-    <version.slf4j>2.0.17</version.slf4j>
+    <version.slf4j>2.0.20</version.slf4j>
 
     <!-- compiler settings that modules may lower (api is read by older JVMs) -->
     <release>25</release>
@@ -153,6 +155,11 @@
 
       <dependency><groupId>org.hamcrest</groupId><artifactId>hamcrest</artifactId><version>${version.hamcrest}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${version.junit}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- before Helidon's list of dependencies, which has older versions -->
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${version.grpc}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${version.netty}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${version.jackson}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${version.micrometer}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.helidon</groupId><artifactId>helidon-bom</artifactId><version>${version.helidon}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.helidon</groupId><artifactId>helidon-dependencies</artifactId><version>${version.helidon}</version><type>pom</type><scope>import</scope></dependency>
 
@@ -168,9 +175,6 @@
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${version.re2j}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${version.nimbus-jose-jwt}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${version.protobuf}</version></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${version.grpc}</version></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${version.grpc}</version></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><version>${version.grpc}</version></dependency>
       <dependency>
         <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${version.micrometer}</version>
         <exclusions>
@@ -208,8 +212,8 @@
         </exclusions>
       </dependency>
       <!-- Helidon's list of dependencies has older versions than Wire needs -->
-      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.0.21</version></dependency>
-      <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>3.18.2</version></dependency>
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.5.0</version></dependency>
+      <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>3.19.0</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${version.cel}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${version.archunit}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${version.lincheck}</version></dependency>
@@ -221,24 +225,24 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version><configuration><skip>true</skip></configuration></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version><configuration><skip>true</skip></configuration></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <!-- run by deploy/release/build only -->
-        <plugin><artifactId>maven-source-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.12.0</version>
           <configuration><doclint>none</doclint><quiet>true</quiet></configuration>
         </plugin>
-        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version></plugin>
+        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version></plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- for IDEs and mvn test; ./jofka test has a runner of its own -->
             <argLine>-Xmx1g ${test.jvm.options}</argLine>
@@ -249,7 +253,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${release}</release>
             <parameters>true</parameters>
@@ -295,33 +299,39 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>build-machine</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[21,)</version>
-                  <message>Maven runs on Java ${java.version} and needs 21 or newer to read the modules: set JAVA_HOME to a JDK 25, or use ./jofka, which finds one.</message>
+                  <version>[25,)</version>
+                  <message>Maven runs on Java ${java.version} and needs 25 or newer: set JAVA_HOME to a JDK 25, or use ./jofka, which finds one.</message>
                 </requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
               </rules>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <java>
+            <includes><include>src/*/java/**/*.java</include></includes>
+            <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
+            <removeUnusedImports/>
+            <endWithNewline/>
+          </java>
+        </configuration>
+        <executions>
+          <execution><phase>verify</phase><goals><goal>check</goal></goals></execution>
         </executions>
       </plugin>
     </plugins>
@@ -367,31 +377,6 @@
                   <regenerateFile>true</regenerateFile>
                 </configuration>
               </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- the formatter runs inside Maven's own JVM and can read Java 25 only on a JDK 25; `./jofka` runs Maven on one -->
-      <id>format</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes><include>src/*/java/**/*.java</include></includes>
-                <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
-                <removeUnusedImports/>
-                <endWithNewline/>
-              </java>
-            </configuration>
-            <executions>
-              <execution><phase>verify</phase><goals><goal>check</goal></goals></execution>
             </executions>
           </plugin>
         </plugins>

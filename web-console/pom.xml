@@ -37,9 +37,9 @@
                 <condition property="npm.missed">
                   <and><not><isset property="npm.found"/></not><istrue value="${console.required}"/></and>
                 </condition>
-                <fail if="npm.missed" message="The web console needs npm (Node.js 20.19 or newer), which is not on the PATH."/>
+                <fail if="npm.missed" message="The web console needs npm (Node.js 26 or newer), which is not on the PATH."/>
                 <echo unless:set="npm.found" level="warning"
-                      message="npm is not on the PATH: the node is built without its web console. Install Node.js 20.19 or newer and build again."/>
+                      message="npm is not on the PATH: the node is built without its web console. Install Node.js 26 or newer and build again."/>
 
                 <uptodate property="packages.fresh" targetfile="${basedir}/node_modules/.package-lock.json"
                           srcfile="${basedir}/package-lock.json"/>

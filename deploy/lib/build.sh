@@ -1,7 +1,7 @@
 # Builds the node and the command line tool of a checkout; sourced by its launcher.
 
 find_maven() {
-  command -v mvn >/dev/null 2>&1 || die "building requires Maven 3.8 or newer; install the package 'maven'"
+  command -v mvn >/dev/null 2>&1 || die "building requires Maven 3.10 or newer, from maven.apache.org"
 }
 
 stale() {

@@ -68,7 +68,7 @@
           <plugin>
             <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
             <configuration>
-              <protocVersion>${version.protobuf}</protocVersion>
+              <protoc>${version.protobuf}</protoc>
               <!-- searching all libraries for .proto files would take longer than generating -->
               <ignoreProjectDependencies>true</ignoreProjectDependencies>
               <importPaths><importPath>${project.basedir}/../storage/src/main/protobuf</importPath></importPaths>

@@ -10,7 +10,6 @@
   <artifactId>jofka-cli</artifactId>
   <name>Jofka command line</name>
   <description>Topics, records, groups, nodes and measurements from a terminal; started by ./jofka.</description>
-  <properties><release>21</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -9,7 +9,6 @@
   <artifactId>jofka-examples</artifactId>
   <name>Jofka SDK examples</name>
   <description>Small programs with the SDK, to copy from.</description>
-  <properties><release>21</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId></dependency>

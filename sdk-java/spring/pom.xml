@@ -12,8 +12,8 @@
   <properties>
     <release>17</release>
     <!-- Spring Boot's BOM is not imported, since Maven would download its imports even to build only the node -->
-    <version.spring-boot>4.2.0</version.spring-boot>
-    <version.spring>7.1.0</version.spring>
+    <version.spring-boot>4.2.1</version.spring-boot>
+    <version.spring>7.1.1</version.spring>
   </properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>

@@ -285,8 +285,14 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await expect(page.getByRole('button', { name: 'Delete ann' })).toBeHidden();
 });
 
+/** The options of `fetch` that can be passed into a page. */
+type PlainRequest = Pick<RequestInit, 'method' | 'credentials' | 'mode'> & {
+  headers?: Record<string, string>;
+  body?: string;
+};
+
 /** Calls the node from the page. Returns the status, or `blocked` if the browser withholds the response. */
-const call = (page: Page, path: string, init: RequestInit) =>
+const call = (page: Page, path: string, init: PlainRequest) =>
   page.evaluate(
     (request) =>
       fetch(request.url, request.init).then(
@@ -296,7 +302,7 @@ const call = (page: Page, path: string, init: RequestInit) =>
     { url: `${node.origin}/api/v1${path}`, init },
   );
 
-const posting = (body: object): RequestInit => ({
+const posting = (body: object): PlainRequest => ({
   method: 'POST',
   headers: { ...asAdmin(), 'Content-Type': 'application/json' },
   body: JSON.stringify(body),

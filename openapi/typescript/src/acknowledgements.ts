@@ -48,7 +48,7 @@ export class Acknowledgements {
   /** Sends all that no receive takes along, until `end` was called and nothing is left. */
   async run(deadline: AbortSignal): Promise<void> {
     const isEmpty = () => this.#outcomes.length + this.#extensions.length === 0;
-    for (let failures = 0; !(this.#isEnding && isEmpty()); ) {
+    for (let failures = 0; !(this.#isEnding && isEmpty());) {
       await this.#changed.until(() => this.#isEnding || !isEmpty());
       const oldest = this.#outcomes[0];
       await pause(this.#isEnding ? 0 : LINGER_MS);

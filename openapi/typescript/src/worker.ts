@@ -123,7 +123,7 @@ export class Worker<V = unknown> {
   async #receiveJobs(): Promise<void> {
     const { signal } = this.#closing;
     const { concurrency, lockMs } = this.#settings;
-    for (let failures = 0; ; ) {
+    for (let failures = 0; ;) {
       await this.#changed.until(() => signal.aborted || this.#running.size < concurrency);
       // Jobs that end together share one request.
       await nextTurn();

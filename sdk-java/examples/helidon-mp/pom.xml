@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId><artifactId>shop-helidon-mp</artifactId><version>1</version>
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <jofka.version>0.1.0-SNAPSHOT</jofka.version>
   </properties>
@@ -27,14 +27,14 @@
   <build>
     <finalName>shop</finalName>
     <plugins>
-      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+        <artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration><compilerArgs><arg>-Xlint:all,-processing,-classfile</arg><arg>-Werror</arg></compilerArgs></configuration>
       </plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
       <plugin>
-        <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+        <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
         <configuration>
           <archive>
             <manifest><mainClass>io.helidon.Main</mainClass><addClasspath>true</addClasspath><classpathPrefix>libs</classpathPrefix></manifest>
@@ -42,7 +42,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+        <artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
         <executions>
           <execution>
             <phase>package</phase>

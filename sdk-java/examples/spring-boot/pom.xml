@@ -4,11 +4,11 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.0</version><relativePath/>
+    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.1</version><relativePath/>
   </parent>
   <groupId>example</groupId><artifactId>shop-spring-boot</artifactId><version>1</version>
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <jofka.version>0.1.0-SNAPSHOT</jofka.version>
   </properties>
   <dependencies>

@@ -26,7 +26,7 @@ export async function download(
   );
   const reader = (body as NonNullable<typeof body>).getReader();
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  for (let size = 0; size < MAX_HELD_BYTES; ) {
+  for (let size = 0; size < MAX_HELD_BYTES;) {
     const { value } = await reader.read().catch(() => {
       throw new Failure(
         'Nothing was saved, because a later record cannot be read or does not fit the filter or the columns, or the connection broke.',

@@ -31,7 +31,7 @@ function latest(
 
 /** Continues an incomplete scan until it ends or the user leaves. */
 async function lookUp(topic: string, lookup: Lookup & Partial<Preview>, signal: AbortSignal): Promise<LogRecord> {
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     try {
       return await run(asText(latest(topic, { ...lookup, cursor, timeoutMs: 1_000, maxValueBytes: SHOWN_BYTES })));
     } catch (error) {

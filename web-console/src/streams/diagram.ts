@@ -109,7 +109,7 @@ function withoutCycles(edges: Edge[], nodes: number[]): Edge[] {
 function rowsOf(nodes: number[], edges: Edge[]): Map<number, number> {
   const rows = new Map(nodes.map((node) => [node, 0]));
   const row = (node: number) => rows.get(node) ?? 0;
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { from, to } of edges) {
       if (row(to) <= row(from)) {

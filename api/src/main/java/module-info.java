@@ -4,7 +4,7 @@ module io.jofka.api {
     requires static transitive org.jspecify;
     requires org.lz4.java;
     requires com.github.luben.zstd_jni;
-    requires snappy.java;
+    requires org.xerial.snappy;
 
     exports io.jofka.api;
     exports io.jofka.api.batch;

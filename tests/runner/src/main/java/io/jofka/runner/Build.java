@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 
 /** Brings the classes of modules up to date: with javac alone after an edit of their Java files, otherwise with Maven. */
 final class Build {
-    /** Maven's progress, and its warning of a plugin that is not marked as thread-safe. */
-    private static final Pattern NOISE =
-            Pattern.compile(".*\\[INFO].*|\\[WARNING] (\\*.*|.*thread-safe.*|.*maven-toolchains-plugin.*|)");
+    /** Maven's progress. */
+    private static final Pattern NOISE = Pattern.compile(".*\\[INFO].*|\\[WARNING] ");
 
     private final Project project;
     private final Map<String, String> properties;

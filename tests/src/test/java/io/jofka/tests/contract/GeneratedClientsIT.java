@@ -149,7 +149,7 @@ class GeneratedClientsIT {
         Files.writeString(program.resolve("package.json"), "{\"type\":\"module\"}");
         String options = "--strict --noUncheckedIndexedAccess --module nodenext --target es2022"
                 + " --lib es2022,dom,dom.iterable --skipDefaultLibCheck example.ts";
-        List<String> command = new ArrayList<>(List.of("node", module("typescript", "bin/tsc")));
+        List<String> command = new ArrayList<>(List.of("node", module("@typescript/native", "bin/tsc")));
         command.addAll(List.of(options.split(" ", -1)));
         run(command, Map.of(), program);
         node.check(example, List.of("node", program.resolve("example.js").toString()), Map.of(), extras);

@@ -92,7 +92,7 @@ class SlimSdkIT {
         MavenProject project = MavenProject.forTests(scratch);
         Files.writeString(project.folder().resolve("pom.xml"), POM);
         Files.writeString(project.folder().resolve("Slim.java"), PROGRAM);
-        project.run(List.of("mvn", "-B", "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"));
+        project.run(List.of("mvn", "-B", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies"));
 
         try (TestNode node = TestNode.start("slim-sdk");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());

@@ -13,7 +13,8 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.tls.PeerTls;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
@@ -57,7 +58,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final Optional<PeerEncryption> encryption;
     private final Clock clock;
     private final PeerCalls calls;
-    private final EventLoopGroup loops = new NioEventLoopGroup(LOOPS, new DefaultThreadFactory("jofka-peer", true));
+    private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+            LOOPS, new DefaultThreadFactory("jofka-peer", true), NioIoHandler.newFactory());
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-peer-", 0).factory());
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(

@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -36,8 +37,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         return CsvReader.builder()
                 .fieldSeparator(delimiter)
                 .quoteCharacter(hasQuotes ? '"' : NO_QUOTE)
-                .allowExtraFields(true)
-                .allowMissingFields(true)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .trimWhitespacesAroundQuotes(true)
                 .ofCsvRecord(text);
     }

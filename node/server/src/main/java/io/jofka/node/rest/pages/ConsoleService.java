@@ -42,7 +42,7 @@ public final class ConsoleService implements HttpService {
 
     private static final String MISSING = """
         <h1>This node has no web console</h1>
-        <p>It was built on a machine without <code>npm</code>. Install Node.js 20.19 or newer and build again:</p>
+        <p>It was built on a machine without <code>npm</code>. Install Node.js 26 or newer and build again:</p>
         <p><code>./jofka build</code></p>
         <p>Everything that the console does can be done with the API: <a href="/openapi/ui">/openapi/ui</a>.</p>\
         """;
