@@ -13,7 +13,7 @@ stale() {
 
 cli_stale() {
   [ -f "$cli/stamp" ] || return 0
-  [ -n "$(find "$home/api" "$home/sdk-java" -type f -newer "$cli/stamp" \
+  [ -n "$(find "$home/pom.xml" "$home/api" "$home/sdk-java" -type f -newer "$cli/stamp" \
       -not -path '*/target/*' -not -path '*/src/test/*' -not -path '*/examples/*' -print 2>/dev/null | head -n 1)" ]
 }
 

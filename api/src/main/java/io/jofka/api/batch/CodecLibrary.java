@@ -2,9 +2,9 @@ package io.jofka.api.batch;
 
 /** The libraries that jofka-sdk-slim leaves out. Names their classes only as text, so that it loads without them. */
 enum CodecLibrary {
-    SNAPPY(Compression.SNAPPY, "org.xerial.snappy.Snappy", "org.xerial.snappy:snappy-java:1.1.10.7"),
-    LZ4(Compression.LZ4, "net.jpountz.lz4.LZ4Factory", "at.yawk.lz4:lz4-java:1.10.1"),
-    ZSTD(Compression.ZSTD, "com.github.luben.zstd.Zstd", "com.github.luben:zstd-jni:1.5.6-10");
+    SNAPPY(Compression.SNAPPY, "org.xerial.snappy.Snappy", "org.xerial.snappy:snappy-java:1.1.10.13"),
+    LZ4(Compression.LZ4, "net.jpountz.lz4.LZ4Factory", "at.yawk.lz4:lz4-java:1.17.1"),
+    ZSTD(Compression.ZSTD, "com.github.luben.zstd.Zstd", "com.github.luben:zstd-jni:1.6.0-3");
 
     private final Compression codec;
     private final String coordinates;

@@ -234,7 +234,7 @@ public final class CertificateDirectory {
      */
     boolean addNode(int id, List<String> names, boolean renew) throws IOException, GeneralSecurityException {
         Path store = directory.resolve("node-" + id).resolve(NODE_KEYS);
-        if (renew && names.isEmpty() && !Files.exists(store)) {
+        if (renew && names.isEmpty() && !Files.exists(store) && hasKey(directory)) {
             throw new GeneralSecurityException(directory + " has no certificate of node " + id
                     + ", so its names and its cluster are unknown." + " Renew it in the folder that has node-" + id
                     + ", or give both, as in " + id + "=HOST --cluster ID.");

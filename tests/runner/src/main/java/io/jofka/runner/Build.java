@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Brings the classes of modules up to date: with javac alone after an edit of their Java files, otherwise with Maven. */
 final class Build {
     /** Maven's progress. */
-    private static final Pattern NOISE = Pattern.compile(".*\\[INFO].*|\\[WARNING] ");
+    private static final Pattern NOISE = Pattern.compile(".*\\[INFO].*|\\[WARNING] (Overwriting .*)?");
 
     private final Project project;
     private final Map<String, String> properties;

@@ -49,9 +49,8 @@ class HelmInstallIT {
               names: {kind: %1$s, plural: %2$ss}
               versions:
                 - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-            """;
-        server.run(definition.formatted(kind, kind.toLowerCase(Locale.ROOT), group), "kubectl create -f -")
-                .orFail();
+            """.formatted(kind, kind.toLowerCase(Locale.ROOT), group);
+        server.run(definition, "kubectl create -f -").orFail();
     }
 
     @AfterAll

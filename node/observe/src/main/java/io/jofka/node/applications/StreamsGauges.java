@@ -20,11 +20,6 @@ record StreamsGauges(Supplier<List<MemberSnapshot>> members) implements MultiCol
     private static final String ERRORS = "jofka_streams_errors";
 
     @Override
-    public List<String> getPrometheusNames() {
-        return List.of(MEMBERS, LAG, ERRORS);
-    }
-
-    @Override
     public MetricSnapshots collect() {
         Map<String, List<MemberSnapshot>> all = members.get().stream()
                 .collect(Collectors.groupingBy(MemberSnapshot::application, TreeMap::new, Collectors.toList()));

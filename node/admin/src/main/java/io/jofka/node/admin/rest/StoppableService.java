@@ -12,9 +12,6 @@ import io.jofka.node.resilience.ClusterResilience;
 public record StoppableService(ClusterResilience resilience) implements HttpService {
     public static final String PATH = "/health/stoppable";
 
-    private static final String REPORT = """
-        {"status":"%1$s","checks":[{"name":"stoppable","status":"%1$s"}]}""";
-
     @Override
     public void routing(HttpRules rules) {
         rules.get("/", this::respond);
@@ -25,6 +22,7 @@ public record StoppableService(ClusterResilience resilience) implements HttpServ
         response.status(isStoppable ? Status.OK_200 : Status.SERVICE_UNAVAILABLE_503)
                 .header(HeaderNames.CONTENT_TYPE, "application/json")
                 .header(HeaderNames.CACHE_CONTROL, "no-store")
-                .send(REPORT.formatted(isStoppable ? "UP" : "DOWN"));
+                .send("""
+{"status":"%1$s","checks":[{"name":"stoppable","status":"%1$s"}]}""".formatted(isStoppable ? "UP" : "DOWN"));
     }
 }

@@ -13,11 +13,6 @@ record FencedNodesGauge(int self, MetadataImages images, QuorumAdmin quorum) imp
     private static final String NAME = "jofka_node_fenced";
 
     @Override
-    public String getPrometheusName() {
-        return NAME;
-    }
-
-    @Override
     public MetricSnapshot collect() {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder()
                 .name(NAME)

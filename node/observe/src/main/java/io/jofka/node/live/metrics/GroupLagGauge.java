@@ -13,11 +13,6 @@ record GroupLagGauge(Supplier<List<TopicLag>> lags) implements Collector {
     private static final String NAME = "jofka_group_lag";
 
     @Override
-    public String getPrometheusName() {
-        return NAME;
-    }
-
-    @Override
     public MetricSnapshot collect() {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder()
                 .name(NAME)

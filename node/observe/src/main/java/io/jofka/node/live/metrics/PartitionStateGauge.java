@@ -26,11 +26,6 @@ record PartitionStateGauge(int self, MetadataImages images, EffectiveConfigs con
             TopicConfigKeys.table().key("min.insync.replicas").orElseThrow();
 
     @Override
-    public String getPrometheusName() {
-        return NAME;
-    }
-
-    @Override
     public MetricSnapshot collect() {
         ClusterImage image = images.current();
         boolean controls = quorum.raftSummary().leader() == self;

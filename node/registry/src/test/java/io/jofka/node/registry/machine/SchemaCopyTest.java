@@ -187,7 +187,8 @@ class SchemaCopyTest {
         assertThat(copy(Policy.LINK_MIRRORS).changes(), is(empty()));
 
         register(there, "b", "two", "none");
-        assertThat(codes(Policy.LINK_MIRRORS), contains("schema-conflict"));
+        assertThat(
+                "also the level differs", codes(Policy.LINK_MIRRORS), contains("schema-conflict", "schema-held-back"));
         assertThat(here.state().requireVersion("b", 1, false).getId(), is(1));
         assertThat(here.state().requireVersion("b.lost-2", 1, false).getId(), is(2));
     }
