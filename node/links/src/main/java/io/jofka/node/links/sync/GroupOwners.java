@@ -82,7 +82,9 @@ record GroupOwners(
     private boolean hasHadMembers(OffsetPlan.Local here) {
         var times = here.offsets().values().stream().mapToLong(one -> Math.max(one.committedAtMs(), sinceMs(one)));
         var describe = new GroupRequest.DescribeGroup(here.group());
-        return !Objects.requireNonNull(listed.get(here.group())).protocolType().isEmpty()
+        GroupResponse.Listed known = listed.get(here.group()); // null if it was created since the list
+        boolean wasJoined = known != null && !known.protocolType().isEmpty();
+        return wasJoined
                 && context.groups().ask(describe).emptySinceMs() > times.max().orElseThrow();
     }
 

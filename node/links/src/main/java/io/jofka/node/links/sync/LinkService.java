@@ -61,11 +61,9 @@ public record LinkService(LinkContext context) {
         }
         try (SourceAdmin admin = context.sources().connect(wanted.getName())) {
             String clusterId = admin.clusterId();
-            LinkTable.check(
-                    !clusterId.equals(image.clusterId()),
-                    "The source has the id of this cluster, " + clusterId
-                            + ". A cluster cannot follow itself. If it is another"
-                            + " cluster, erase the empty one, and start its nodes with a jofka.cluster.id of its own.");
+            String remedy = " A cluster cannot follow itself; a second one needs a jofka.cluster.id of its own.";
+            String fault = "The source has the id of this cluster, " + clusterId + ".";
+            LinkTable.check(!clusterId.equals(image.clusterId()), fault + remedy);
             return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
         }
     }

@@ -49,6 +49,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
 
     Report run() {
         SourceView.Plan plan = source.plan();
+        LinkTable.require(context.image(), link.getName()); // a deleted link no longer knows its promoted topics
         Report errors = new Report();
         LinkTable.parts(plan.created()).forEach(some -> follow(create(some, false, errors), Set.of()));
         for (List<SourceTopic> some : LinkTable.parts(plan.adopted().keySet())) {

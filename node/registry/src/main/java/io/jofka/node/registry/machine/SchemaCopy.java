@@ -245,10 +245,9 @@ public final class SchemaCopy {
                 ? there.settings(subject).containsConfig(RegistryState.LEVEL)
                 : (policy == Policy.LINK_ADOPTS && there.hasVersions(subject, true))
                         || own.getOrigin().equals(source.origin());
-        boolean isOnlyHere = level.equals(unset) && !isCopy;
         if (level.equals(unset) && (ownLevel.equals(unset) || (!isCopy && !there.hasVersions(subject, true)))) {
             return;
-        } else if ((!mirrors || isOnlyHere) && !level.equals(ownLevel)) {
+        } else if ((!mirrors || (level.equals(unset) && !isCopy)) && !level.equals(ownLevel)) {
             keep(subject, what + " is " + ownLevel + " here, but " + level);
         } else if (mirrors && level.equals(unset)) {
             change("Remove " + what + ".", in(subject).setConfig(config.addRemoved(RegistryState.LEVEL)));
