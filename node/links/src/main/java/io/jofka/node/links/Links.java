@@ -31,7 +31,6 @@ import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Setting;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,20 +75,19 @@ public final class Links implements NodeFeature {
     private Links(FeatureContext node) {
         platform = node.platform();
         intervalMs = node.settings().number(INTERVAL);
-        Path directory = node.settings().path(DIRECTORY);
         var table = new LinkTable(
                 platform.images(), platform.metadata().tables(), platform.node().events());
         context = new LinkContext(
                 platform,
                 table,
-                new Sources(directory),
+                new Sources(node.settings().path(DIRECTORY)),
                 new GroupCalls(node.feature(Groups.class).coordinators()),
                 node.feature(Registry.class).imports(),
                 this::report);
         context.schemas().reads().sources().add(new UnknownSchemas(context)::copy);
         var metrics = platform.node().metrics();
         var copied = Meters.counter(metrics, "jofka.links.copied.bytes", "Bytes of batches that links have copied");
-        copying = new CopyContext(platform, node.broker(), table, directory, copied);
+        copying = new CopyContext(platform, node.broker(), table, context.sources(), copied);
         node.broker().addAppendCheck(this::rejection);
         node.broker().limitCompaction(this::compactionLimit);
         platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));

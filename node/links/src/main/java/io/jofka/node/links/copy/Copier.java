@@ -119,8 +119,7 @@ public final class Copier implements AutoCloseable {
         if (fetcher == null) {
             long heapBytes = platform.node().memory().heapBytes();
             int maxBytes = (int) Math.min(Integer.MAX_VALUE, MAX_BYTES + heapBytes / HEAP_DIVISOR);
-            fetcher =
-                    new SourceFetcher(context.directory(), name, link.getSourceClusterId(), maxBytes, platform.clock());
+            fetcher = new SourceFetcher(context.sources().directory(), link, maxBytes, platform.clock());
         }
         List<PartitionCopy> ready = new ArrayList<>(partitions.size());
         boolean expectsMore = false;
@@ -128,7 +127,8 @@ public final class Copier implements AutoCloseable {
             if (partition.prepare()) {
                 ready.add(partition);
             } else {
-                expectsMore |= partition.isReadySoon();
+                // without a problem, it waits only for milliseconds
+                expectsMore |= partition.problem().isEmpty() && !partition.isOver();
             }
         }
         double limit = (double) link.getBytesPerSecond();

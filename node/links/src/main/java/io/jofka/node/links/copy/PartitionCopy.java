@@ -14,6 +14,7 @@ import io.jofka.node.links.machine.CopyStep;
 import io.jofka.node.links.machine.SourceBatch;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
+import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.TopicCopy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -85,11 +86,6 @@ final class PartitionCopy implements SourceRequest {
     /** What keeps it from being copied; empty if nothing does. */
     String problem() {
         return problem;
-    }
-
-    /** Whether it waits for something that takes only milliseconds. */
-    boolean isReadySoon() {
-        return problem.isEmpty() && !isOver();
     }
 
     /** Moves the start of the log if that is due, and returns whether the partition has a request for the source. */
@@ -189,14 +185,23 @@ final class PartitionCopy implements SourceRequest {
             case CopyStep.Retry retry -> retryLater(retry.detail());
             case CopyStep.Stop stop -> {
                 // if the stop cannot be stored, the new machine comes to it again
-                machine = null;
-                retryLater(stop.detail());
-                if (!isOver()) {
+                reload(stop.detail());
+                if (!isOver() && (topic.compacted() || !isCompactedAtSource())) {
                     context.table()
                             .stop(copy, stop.state(), "In partition " + id.partition() + ", " + stop.detail() + ".");
                 }
             }
         }
+    }
+
+    /** The gaps that compaction leaves can arrive before the setting that explains them. */
+    private boolean isCompactedAtSource() {
+        var image = context.platform().images().current();
+        LinkRow link = LinkTable.require(image, copy.row().getLink());
+        var found = context.sources().ask(link, admin -> admin.topics(copy.name()::equals));
+        return found.values().stream()
+                .anyMatch(
+                        one -> one.configs().getOrDefault("cleanup.policy", "").contains("compact"));
     }
 
     private void append(CopyStep.Append step) {
@@ -215,8 +220,8 @@ final class PartitionCopy implements SourceRequest {
                 context.copiedBytes().add(bytes);
                 reportExpired(step.expired(), appended.baseOffset());
             }
-            case ProduceOutcome.Rejected rejected -> reload(rejected.detail());
-            case ProduceOutcome.Unknown unknown -> reload(unknown.detail());
+            case ProduceOutcome.Rejected rejected -> reload("the append failed: " + rejected.detail());
+            case ProduceOutcome.Unknown unknown -> reload("the append failed: " + unknown.detail());
         }
     }
 
@@ -230,9 +235,9 @@ final class PartitionCopy implements SourceRequest {
         }
     }
 
-    private void reload(String detail) {
+    private void reload(String reason) {
         machine = null;
-        retryLater("the append failed: " + detail);
+        retryLater(reason);
     }
 
     private void retryLater(String reason) {

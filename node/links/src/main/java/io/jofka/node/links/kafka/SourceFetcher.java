@@ -1,6 +1,7 @@
 package io.jofka.node.links.kafka;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.links.proto.LinkRow;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,15 +76,14 @@ public final class SourceFetcher implements AutoCloseable {
     private long waitingSinceMs;
 
     /**
-     * @param clusterId that the source must have
      * @param maxResponseBytes the connection ends if a single batch is larger
      * @throws SourceException if no server answers
      */
-    public SourceFetcher(Path directory, String link, String clusterId, int maxResponseBytes, Clock clock) {
-        SourceSettings settings = SourceSettings.load(directory, link);
+    public SourceFetcher(Path directory, LinkRow link, int maxResponseBytes, Clock clock) {
+        SourceSettings settings = SourceSettings.load(directory, link.getName());
         this.client = SourceSettings.create(
                 () -> SourceSettings.networkClient(new AdminClientConfig(settings.values()), maxResponseBytes));
-        this.clusterId = clusterId;
+        this.clusterId = link.getSourceClusterId();
         this.clock = clock;
         Node bootstrap = settings.bootstrap();
         servers.add(new Node(-1, bootstrap.host(), bootstrap.port()));

@@ -17,6 +17,10 @@ public final class Sources implements AutoCloseable {
         this.directory = directory;
     }
 
+    public Path directory() {
+        return directory;
+    }
+
     /** A connection that the caller closes, for a link that does not exist yet. */
     public SourceAdmin connect(String link) {
         return new SourceAdmin(directory, link);
@@ -24,14 +28,7 @@ public final class Sources implements AutoCloseable {
 
     /** @throws SourceException also if the source is not the cluster for which the link was created */
     public <T> T ask(LinkRow link, Function<SourceAdmin, T> question) {
-        SourceAdmin source = connected.get(link.getName());
-        if (source == null) {
-            SourceAdmin fresh = connect(link.getName());
-            source = connected.computeIfAbsent(link.getName(), _ -> fresh);
-            if (!source.equals(fresh)) {
-                fresh.close();
-            }
-        }
+        SourceAdmin source = connected.computeIfAbsent(link.getName(), this::connect);
         try {
             String clusterId = source.clusterId();
             if (!link.getSourceClusterId().equals(clusterId)) {
