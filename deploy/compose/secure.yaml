@@ -40,8 +40,8 @@ services:
           exit
         fi
         # without the variable, existing certificates keep their cluster
-        id='${JOFKA_CLUSTER_ID:-}'
-        [ -n "$$id" ] || [ -d security/node-2 ] || id=compose
+        id='${JOFKA_CLUSTER_ID:-(none)}'
+        if [ "$$id" = '(none)' ]; then [ -d security/node-2 ] && id='' || id=compose; fi
         jofka certs security 1=node1 2=node2 3=node3 $${id:+--cluster "$$id"} --admin "$$@"
         for node in node-1 node-2 node-3; do
           cp -r security/$$node security/ca.crt security/users security/admin.password /$$node/

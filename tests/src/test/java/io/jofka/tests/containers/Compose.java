@@ -75,7 +75,9 @@ final class Compose implements AutoCloseable {
 
     /** Runs a service until it ends, and returns its output. */
     static String runOnce(List<String> files, Map<String, String> variables, String service, String argument) {
-        return new Compose(files, 0, variables).compose("run", new String[] {service, argument}, "--rm", "-T");
+        // podman-compose would start all services for one that depends on none
+        return new Compose(files, 0, variables)
+                .compose("run", new String[] {service, argument}, "--rm", "--no-deps", "-T");
     }
 
     /** Restarts a service and waits until all replicas are in sync. */
