@@ -151,10 +151,15 @@ class PagesIT {
         "docs/operate/logins.md",
         "docs/operate/acls.md",
         "docs/operate/securing.md",
-        "docs/operate/quotas.md",
-        "docs/operate/tls.md"
+        "docs/operate/quotas.md"
     })
     void security(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/tls.md")
+    void tls(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);
     }
 

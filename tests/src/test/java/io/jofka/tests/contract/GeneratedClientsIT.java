@@ -78,6 +78,9 @@ class GeneratedClientsIT {
     @Test
     void typescript(@TempDir Path program) throws IOException, GeneralSecurityException {
         Folders.copy(clients.resolve("typescript"), program.resolve("client"));
+        // as clients.md advises; this file is the generator's own, and is the same for every API
+        Path runtime = program.resolve("client/runtime.ts");
+        Files.writeString(runtime, "// @ts-nocheck\n" + Files.readString(runtime));
         checkTypeScript("example", program, GROUP_AND_QUEUE);
     }
 

@@ -112,13 +112,13 @@ final class KafkaTools implements AutoCloseable {
             }
         }
         libraries = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-        Class<?> exit = libraries.loadClass("org.apache.kafka.common.utils.Exit");
-        Class<?> procedure = libraries.loadClass("org.apache.kafka.common.utils.Exit$Procedure");
+        Class<?> exit = libraries.loadClass("org.apache.kafka.common.utils.internals.Exit");
+        Class<?> procedure = libraries.loadClass("org.apache.kafka.common.utils.internals.Exit$Procedure");
         Object ends = Proxy.newProxyInstance(libraries, new Class<?>[] {procedure}, (_, _, arguments) -> {
             throw exit((Integer) arguments[0]);
         });
         exit.getMethod("setExitProcedure", procedure).invoke(null, ends);
-        Class<?> adder = libraries.loadClass("org.apache.kafka.common.utils.Exit$ShutdownHookAdder");
+        Class<?> adder = libraries.loadClass("org.apache.kafka.common.utils.internals.Exit$ShutdownHookAdder");
         Object adds = Proxy.newProxyInstance(
                 libraries, new Class<?>[] {adder}, (_, _, arguments) -> hooks.add((Runnable) arguments[1]));
         exit.getMethod("setShutdownHookAdder", adder).invoke(null, adds);
