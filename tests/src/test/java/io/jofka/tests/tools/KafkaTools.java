@@ -35,7 +35,7 @@ final class KafkaTools implements AutoCloseable {
             Map.entry("kafka-broker-api-versions", PACKAGE + "BrokerApiVersionsCommand"),
             Map.entry("kafka-client-metrics", PACKAGE + "ClientMetricsCommand"),
             Map.entry("kafka-cluster", PACKAGE + "ClusterTool"),
-            Map.entry("kafka-configs", "kafka.admin.ConfigCommand"),
+            Map.entry("kafka-configs", PACKAGE + "ConfigCommand"),
             Map.entry("kafka-console-consumer", PACKAGE + "consumer.ConsoleConsumer"),
             Map.entry("kafka-console-producer", PACKAGE + "ConsoleProducer"),
             Map.entry("kafka-consumer-groups", PACKAGE + "consumer.group.ConsumerGroupCommand"),
