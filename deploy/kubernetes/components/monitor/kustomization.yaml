@@ -8,4 +8,4 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
-  - resources.yaml
+  - monitor.yaml

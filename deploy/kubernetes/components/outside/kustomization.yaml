@@ -4,6 +4,6 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
-  - resources.yaml
+  - services.yaml
 patches:
   - path: patch.yaml

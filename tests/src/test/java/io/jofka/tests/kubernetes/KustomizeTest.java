@@ -97,7 +97,8 @@ class KustomizeTest {
             }
         }
 
-        assertRendered(FOLDER.resolve(folder).resolve("resources.yaml"), resources.toString());
+        String file = folder.equals("components/monitor") ? "monitor.yaml" : "services.yaml";
+        assertRendered(FOLDER.resolve(folder).resolve(file), resources.toString());
         assertRendered(FOLDER.resolve(folder).resolve("patch.yaml"), patches.toString());
     }
 
