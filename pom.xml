@@ -260,7 +260,8 @@
             <fork>${compiler.fork}</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-path,-serial,-requires-automatic,-exports,-classfile</arg>
+              <!-- the code from protoc falls through cases; Error Prone checks ours for that -->
+              <arg>-Xlint:all,-processing,-path,-serial,-requires-automatic,-exports,-classfile,-fallthrough</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
