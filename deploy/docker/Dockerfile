@@ -14,7 +14,7 @@ ENV PATH=/opt/jofka/bin:$PATH \
     JOFKA_HEAP=40% \
     SERVER_ADDRESS=0.0.0.0
 # any user of group 0 can write the data
-RUN jofka cache && install -d -m 0775 -o 10001 -g 0 /var/lib/jofka
+RUN install -d -m 0775 -o 10001 -g 0 /var/lib/jofka
 # on a secure node, the command line logs in as admin unless it is given a server or a profile
 RUN ln -s /var/lib/jofka/security/profile /opt/jofka/default-profile
 USER 10001:0

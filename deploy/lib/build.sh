@@ -65,7 +65,7 @@ build() {
   find_cache
   [ -n "$cache" ] || return 0
   say "Creating the startup cache ..."
-  train "$home/.jofka/train.log" ||
+  train >"$home/.jofka/train.log" 2>&1 ||
     say "note: the startup cache could not be created (see .jofka/train.log); the node starts without it"
 }
 
@@ -80,7 +80,7 @@ build_cli() {
   cp -r "$home/sdk-java/cli/target/libs" "$cli/libs"
   touch "$cli/stamp"
   find_cli_cache
-  [ -z "$cli_cache" ] || train_cli "$home/.jofka/train-cli.log" || true
+  [ -z "$cli_cache" ] || train_cli >"$home/.jofka/train-cli.log" 2>&1 || true
 }
 
 install_sdk() {

@@ -6,7 +6,7 @@ find_cli_cache() { cli_cache=$(cache_file cli "$cli/jofka-cli.jar" "$cli"/libs/j
 
 # A cache with the loaded classes of a short run saves most of the startup time.
 train_cli() {
-  make_cache "$cli_cache" -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp "$cli/jofka-cli.jar" io.jofka.cli.Training >"$1" 2>&1
+  make_cache "$cli_cache" -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp "$cli/jofka-cli.jar" io.jofka.cli.Training
 }
 
 run_cli() {

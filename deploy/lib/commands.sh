@@ -88,7 +88,7 @@ settings_options() {
     esac
   done
   find_java
-  if [ "$secure_command" = secure-node ] || [ ! -f "$home/VERSION" ]; then prepare one; fi
+  if [ "$secure_command" = secure-node ] || [ ! -f "$home/VERSION" ]; then prepare; fi
   note_other_variables
   heap_size >/dev/null
   [ -n "$secure" ] || return 0
@@ -130,8 +130,8 @@ is_cli_command() {
 
 run_command() {
   case "${1:-} ${2:-}" in
-    'certs '*) shift; prepare one; run_tool boot.CertificateCommand '' "$@" ;;
-    'import kafka') shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@" ;;
+    'certs '*) shift; prepare; run_tool boot.CertificateCommand '' "$@" ;;
+    'import kafka') shift; prepare; run_tool kafka.migration.ImportCommand '' "$@" ;;
     'config check') shift 2; set -- config-check "$@" ;;
     'raft recover') shift 2; recover_quorum "$@" ;;
     '--version '|'-V ') set -- version ;;

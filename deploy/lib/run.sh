@@ -7,7 +7,7 @@
 need=25
 newline='
 '
-cache='' native='' prefix=''
+cache='' native='' shipped_caches=''
 
 say() { printf '%s\n' "$*" >&2; }
 die() { say "jofka: $*"; exit 1; }
@@ -45,17 +45,21 @@ find_java() {
 
 # Prints the file for the startup cache of the program $1, which consists of the given jars; prints nothing if no folder
 # can hold it. The JVM would run the old classes of a cache after a jar has changed, so the name has a checksum of all.
+# It also rejects a cache for copies with new dates, so the checksum covers the date of the first jar. It must not depend
+# on paths or on the locale: a release ships its caches in the folder $shipped_caches.
 cache_file() {
+  [ -n "${JOFKA_CACHE_DIR-unset}" ] || return 0
   program=$1
   shift
-  name=$program-$(cksum "$@" "$JAVA_HOME/release" 2>/dev/null | cksum | tr ' ' -).aot
+  sums=$({ date -r "$1" +%s || true; cksum "$@" "$JAVA_HOME/release"; } 2>/dev/null | cut -d ' ' -f 1,2 | LC_ALL=C sort)
+  name=$program-$(printf '%s\n' "$sums" | cksum | tr ' ' -).aot
   users=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
   if [ -n "${JOFKA_CACHE_DIR+set}" ]; then
     set -- "$JOFKA_CACHE_DIR"
   else
     set -- "${users:+$users/jofka}" /var/cache/jofka
   fi
-  for folder in "$@"; do
+  for folder in "$@" "$shipped_caches"; do
     if [ -n "$folder" ] && [ -r "$folder/$name" ]; then printf '%s\n' "$folder/$name"; return 0; fi
   done
   for folder in "$@"; do
@@ -66,27 +70,26 @@ cache_file() {
   done
 }
 
-# Creates the startup cache $1 from a run of Java with the other arguments. Other launchers see only a complete file. The
-# run has no settings from the environment: with them a node could join a real cluster. $prefix is a wrapper command.
-make_cache() {
-  file=$1
+# Creates the startup cache $1 from a run of Java with the other arguments, in a scratch folder. Other launchers see only
+# a complete file. The run has no settings from the environment: with them a node could join a real cluster.
+make_cache() (
+  name=$(basename "$1")
+  cd "$(dirname "$1")" || exit 1
   shift
-  limit=$(command -v timeout || true)
-  # shellcheck disable=SC2086
-  if env -i "PATH=$PATH" LC_ALL=C.UTF-8 $prefix $limit ${limit:+600} \
-      "$JAVA_HOME/bin/java" "-XX:AOTCacheOutput=$file.$$" "$@" && [ -s "$file.$$" ]; then
-    mv "$file.$$" "$file"
-  fi
+  scratch=$(mktemp -d "$name.XXXXXX") || exit 1
+  trap 'rm -rf "$scratch"' EXIT
+  trap 'exit 1' HUP INT TERM
+  # Without -Xrs, the JVM would still write its cache after Ctrl-C. Adapters are machine code, which the JVM would also
+  # run on a processor that lacks their instructions.
+  (cd "$scratch" && exec env -i "PATH=$PATH" LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xrs "-XX:AOTCacheOutput=$name" \
+      -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching "$@") || exit 1
+  [ -s "$scratch/$name" ] && mv "$scratch/$name" . || exit 1
   # keeps the caches of two other builds, and removes what killed launchers have left
-  folder=$(dirname "$file")
-  program=$(basename "$file")
-  program=${program%%-*}
-  rm -f "$file.$$" "$file.$$.config"
-  find "$folder" -name "$program-*.aot.*" -mmin +60 -exec rm -f {} +
+  program=${name%%-*}
+  find . -name "$program-*.aot.*" -prune -mmin +60 -exec rm -rf {} +
   # shellcheck disable=SC2012
-  (cd "$folder" && ls -t "$program"-*.aot | tail -n +4 | while IFS= read -r old; do rm -f "$old"; done)
-  [ -f "$file" ]
-}
+  ls -t "$program"-*.aot | tail -n +4 | while IFS= read -r old; do rm -f "$old"; done
+)
 
 # Sets $native to the folder with the codecs' libraries for this machine, if the distribution has them.
 find_native() {
@@ -189,25 +192,17 @@ run_options() {
 
 find_cache() { cache=$(cache_file node "$dist/jofka-node.jar" "$dist"/libs/*.jar); }
 
-# Runs the node once, as a cluster of one in a scratch folder, to create the startup cache, which halves the startup time.
-# $1 is the log file.
-train() {
-  scratch=$(mktemp -d)
-  code=0
-  (
-    cd "$scratch" || exit 1
-    set -f
-    IFS=$newline
-    # shellcheck disable=SC2046
-    set -- $(jvm_options; native_options) -Djofka.data-dir="$scratch/data" -Dserver.port=0 -Djofka.kafka.port=0 \
-        -Djofka.cluster.id=training -Djofka.peer.port=0 -Djofka.boot.train=true -Djofka.boot.train-time=10s -jar "$dist/jofka-node.jar"
-    unset IFS
-    set +f
-    make_cache "$cache" "$@"
-  ) >"$1" 2>&1 || code=$?
-  rm -rf "$scratch"
-  return "$code"
-}
+# Runs the node once, as a cluster of one, to create the startup cache, which halves the startup time.
+train() (
+  set -f
+  IFS=$newline
+  # shellcheck disable=SC2046
+  set -- $(jvm_options; native_options) -Djofka.data-dir=data -Dserver.port=0 -Djofka.kafka.port=0 \
+      -Djofka.cluster.id=training -Djofka.peer.port=0 -Djofka.boot.train=true -Djofka.boot.train-time=10s -jar "$dist/jofka-node.jar"
+  unset IFS
+  set +f
+  make_cache "$cache" "$@"
+)
 
 # The JVM decodes file names with the locale, which cron, systemd and containers do not set or have not installed.
 name_files_in_utf8() {

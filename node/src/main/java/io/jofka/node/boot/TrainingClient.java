@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 
 /** The requests of {@link AotCacheTraining}. It does little work of its own, which would take the place of the node's in the cache. Thread-safe. */
 record TrainingClient(int restPort, int kafkaPort, Optional<SSLContext> tls) {
-    /** A training in the background has the lowest priority. */
+    /** A training may share its machine with other builds. */
     private static final int TIMEOUT_MS = 300_000;
 
     private static final int BUFFER_BYTES = 64 << 10;

@@ -78,8 +78,10 @@ class ContainerIT {
                 until post '' '{"name":"t"}' 2>/dev/null | grep -q '^HTTP/1.1 201'; do sleep 0.1; done
                 post /t/records '{"records":[{"value":"first"}]}'
                 echo " after $SECONDS s"
+                grep -m 1 -o '/cache/node-.*' /proc/$!/maps
                 """);
         System.out.println(output);
+        assertThat("the first start has a startup cache", output, containsString("/cache/node-"));
         assertThat(output, containsString("\"offset\":0"));
     }
 

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
@@ -156,55 +157,103 @@ class DistributionIT {
         assertThat(flags, containsString("-XX:InitialHeapSize=" + (initialMiB << 20) + " "));
     }
 
-    /** The JVM would go on running the classes of its cache: it only compares the date and the size of a jar. */
+    /** The JVM would go on running the classes of its cache. */
     @Test
     void aReplacedJarIsRunDespiteTheStartupCache() throws IOException {
-        Path other = scratch.resolve("replaced jar");
-        run(Map.of(), "mkdir", "-p", other + "/lib/libs");
-        run(Map.of(), "cp", "-r", home + "/bin", home + "/VERSION", other.toString());
-        run(Map.of(), "sh", "-c", "cp '" + home + "'/lib/*.sh '" + other + "/lib/'");
-        Map<String, String> environment = Map.of(
-                "JOFKA_CACHE_DIR", scratch.resolve("cache").toString(), "JAVA_HOME", System.getProperty("java.home"));
+        Path stub = stub("replaced jar");
         for (String version : List.of("old", "new")) {
-            makeNode(other.resolve("lib/jofka-node.jar"), version);
-            String launcher = other.resolve("bin/jofka").toString();
-            assertThat(run(environment, launcher, "cache"), containsString("/cache/node-"));
-            assertThat(run(environment, launcher, "up"), is("the " + version + " node\n"));
+            makeNode(stub, "System.out.println(\"the " + version + " node\");");
+            assertThat(script(stub, "bin/jofka cache"), containsString("/own/jofka/node-"));
+            assertThat(script(stub, "bin/jofka up"), is("the " + version + " node\n"));
         }
-        // descriptor 3 makes cat wait for the background process
-        String starts = """
-            cache=$("$0" cache) && rm "$cache"
-            flock "$cache.lock" "$0" up 3>&1 >/dev/null | cat
-            [ -f "$cache" ] || echo left to the other launcher
-            "$0" up 3>&1 >/dev/null | cat
-            [ -f "$cache" ] && echo created
-            """;
-        assertThat(
-                run(environment, "sh", "-c", starts, other + "/bin/jofka"),
-                is("left to the other launcher\ncreated\n"));
     }
 
-    /** Makes a program that prints a line in place of a node. */
-    private static void makeNode(Path jar, String version) throws IOException {
-        Path source = scratch.resolve("Node.java");
-        Files.writeString(source, """
-            public class Node {
-                public static void main(String[] settings) {
-                    System.out.println("the %s node");
-                }
-            }
-            """.formatted(version));
-        Path classes = scratch.resolve("classes");
-        tool("javac", "-d", classes.toString(), source.toString());
+    @Test
+    void nodesAndCommandsCreateNoStartupCache() throws IOException {
+        Path stub = stub("no training");
+        makeNode(stub, "");
+        String output = script(stub, "bin/jofka up 2>&1; bin/jofka up --nodes 3; bin/jofka topic list");
+        assertThat(output, containsString("start faster after you have run 'bin/jofka cache'"));
+        assertThat(script(stub, "find own -type f"), is(""));
+    }
+
+    @Test
+    void shippedCachesWorkInAnotherDirectoryAndHaveNoMachineCode() throws IOException {
+        Path built = stub("built");
+        makeNode(built, "");
+        script(built, "JOFKA_CACHE_DIR=cache bin/jofka cache");
+        Path moved = Files.move(built, scratch.resolve("moved"));
+        // with AOTMode=on, the JVM fails if it cannot use the cache
+        String options = "-XX:AOTMode=on -XX:+PrintCommandLineFlags";
+        assertThat(
+                script(moved, "JOFKA_OPTS='" + options + " -Xlog:aot+codecache+init' bin/jofka up"),
+                allOf(containsString("/moved/cache/node-"), containsString("AOT Code Cache is empty")));
+        assertThat(
+                script(moved, "JDK_JAVA_OPTIONS='" + options + "' bin/jofka topic list"),
+                containsString("/moved/cache/cli-"));
+        assertThat(script(moved, "JOFKA_CACHE_DIR= bin/jofka options"), not(containsString("AOTCache")));
+        assertThat(script(moved, "bin/jofka cache >/dev/null; bin/jofka options"), containsString("/own/jofka/node-"));
+        assertThat(
+                "the JVM would print errors for jars with new dates",
+                script(moved, "touch lib/*.jar; bin/jofka options"),
+                not(containsString("AOTCache")));
+    }
+
+    @Test
+    void anInterruptedTrainingLeavesNoFile() throws IOException {
+        Path stub = stub("interrupted");
+        // like Ctrl-C, this signals the whole process group, which setsid has created for the launcher
+        makeNode(stub, "new ProcessBuilder(\"sh\", \"-c\", \"kill 0\").start(); Thread.currentThread().join();");
+        script(stub, "mkdir tmp; TMPDIR=$PWD/tmp setsid --wait bin/jofka cache");
+        assertThat(script(stub, "find own/jofka tmp -mindepth 1"), is(""));
+    }
+
+    /** Copies the launcher, with a command line that does nothing. */
+    private static Path stub(String name) throws IOException {
+        Path stub = scratch.resolve(name);
+        Files.createDirectories(stub.resolve("lib/libs"));
+        run(Map.of(), "sh", "-ec", """
+            cp -r "$0/bin" "$0/VERSION" "$1"
+            cp "$0"/lib/*.sh "$1/lib"
+            """, home.toString(), stub.toString());
+        makeJar(stub.resolve("lib/jofka-cli.jar"), "io.jofka.cli", List.of("Main", "Training"), "");
+        return stub;
+    }
+
+    /** Runs commands in a stub, and waits for all processes that they leave behind: those inherit descriptor 3. */
+    private static String script(Path stub, String commands) {
+        return run(
+                Map.of("XDG_CACHE_HOME", stub + "/own", "JAVA_HOME", System.getProperty("java.home")),
+                "sh",
+                "-c",
+                "cd \"$0\" && unset JOFKA_CACHE_DIR && { " + commands + "; } 3>&1 | cat",
+                stub.toString());
+    }
+
+    /** Makes a program that runs these statements in place of a node, and of the launcher of a cluster. */
+    private static void makeNode(Path stub, String statements) throws IOException {
+        makeJar(stub.resolve("lib/jofka-node.jar"), "io.jofka.node.boot.launcher", List.of("Launcher"), statements);
+    }
+
+    private static void makeJar(Path jar, String packageName, List<String> names, String statements)
+            throws IOException {
+        Path classes = Files.createTempDirectory(scratch, "classes");
+        for (String name : names) {
+            Path source = Files.writeString(
+                    scratch.resolve(name + ".java"),
+                    "package %s; class %s { void main() throws Exception { %s } }"
+                            .formatted(packageName, name, statements));
+            tool("javac", "-d", classes.toString(), source.toString());
+        }
         tool(
                 "jar",
                 "--create",
                 "--date=2026-01-01T00:00:00Z",
-                "--main-class=Node",
+                "--main-class=" + packageName + "." + names.getFirst(),
                 "--file=" + jar,
                 "-C",
                 classes.toString(),
-                "Node.class");
+                ".");
         run(Map.of(), "touch", "-d", "2026-01-01", jar.toString());
     }
 

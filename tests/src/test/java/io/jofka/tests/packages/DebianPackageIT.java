@@ -51,6 +51,9 @@ class DebianPackageIT {
     @Order(1)
     void theInstallationStartsANodeThatKeepsItsRecordsOverARestart() {
         host.run(INSTALL + READY + "jofka topic create first --partitions 1; echo hello | jofka produce first");
+        assertThat(
+                host.run("runuser -u jofka -- cat /proc/$(" + PROCESS + " --value)/maps"),
+                containsString("/usr/lib/jofka/cache/node-"));
         assertThat(host.run("systemctl stop jofka; systemctl show --property=Result jofka"), is("Result=success\n"));
         assertThat(host.run("systemctl start jofka; " + READY + CONSUME), endsWith("hello\n"));
     }
