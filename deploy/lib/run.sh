@@ -7,7 +7,7 @@
 need=25
 newline='
 '
-cache='' native='' shipped_caches=''
+cache='' native=''
 
 say() { printf '%s\n' "$*" >&2; }
 die() { say "jofka: $*"; exit 1; }
@@ -46,7 +46,7 @@ find_java() {
 # Prints the file for the startup cache of the program $1, which consists of the given jars; prints nothing if no folder
 # can hold it. The JVM would run the old classes of a cache after a jar has changed, so the name has a checksum of all.
 # It also rejects a cache for copies with new dates, so the checksum covers the date of the first jar. It must not depend
-# on paths or on the locale: a release ships its caches in the folder $shipped_caches.
+# on paths or on the locale: a release ships its caches in $home/cache.
 cache_file() {
   [ -n "${JOFKA_CACHE_DIR-unset}" ] || return 0
   program=$1
@@ -59,7 +59,7 @@ cache_file() {
   else
     set -- "${users:+$users/jofka}" /var/cache/jofka
   fi
-  for folder in "$@" "$shipped_caches"; do
+  for folder in "$@" "$home/cache"; do
     if [ -n "$folder" ] && [ -r "$folder/$name" ]; then printf '%s\n' "$folder/$name"; return 0; fi
   done
   for folder in "$@"; do
@@ -185,7 +185,8 @@ jvm_options() {
 run_options() {
   jvm_options
   native_options
-  [ -f "$cache" ] || return 0
+  # a larger heap has no compressed pointers, which the cache needs
+  [ -f "$cache" ] && [ "$mib" -le $((31 * 1024)) ] || return 0
   set -- "-XX:AOTCache=$cache" -Xlog:disable -Xlog:all=error:stderr -XX:ArchiveRelocationMode=0
   printf '%s\n' "$@"
 }

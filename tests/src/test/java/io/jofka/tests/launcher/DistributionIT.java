@@ -192,7 +192,8 @@ class DistributionIT {
                 script(moved, "JDK_JAVA_OPTIONS='" + options + "' bin/jofka topic list"),
                 containsString("/moved/cache/cli-"));
         assertThat(script(moved, "JOFKA_CACHE_DIR= bin/jofka options"), not(containsString("AOTCache")));
-        assertThat(script(moved, "bin/jofka cache >/dev/null; bin/jofka options"), containsString("/own/jofka/node-"));
+        assertThat(script(moved, "JOFKA_HEAP=32g bin/jofka options"), not(containsString("AOTCache")));
+        assertThat(script(moved, "bin/jofka cache"), containsString("/moved/cache/node-"));
         assertThat(
                 "the JVM would print errors for jars with new dates",
                 script(moved, "touch lib/*.jar; bin/jofka options"),
