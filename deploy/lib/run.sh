@@ -78,7 +78,8 @@ make_cache() (
   shift
   scratch=$(mktemp -d "$name.XXXXXX") || exit 1
   trap 'rm -rf "$scratch"' EXIT
-  trap 'exit 1' HUP INT TERM
+  # the shell reports a killed JVM, also when the reader of that output has been killed too
+  trap 'exit 1' HUP INT TERM PIPE
   # Without -Xrs, the JVM would still write its cache after Ctrl-C. Adapters are machine code, which the JVM would also
   # run on a processor that lacks their instructions.
   (cd "$scratch" && exec env -i "PATH=$PATH" LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -Xrs "-XX:AOTCacheOutput=$name" \
