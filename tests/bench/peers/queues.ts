@@ -32,14 +32,13 @@ function send(pool: Pool, method: string, path: string, headers: Record<string, 
     pool.dispatch(
       { method, path, headers, body },
       {
-        onConnect: () => true,
-        onHeaders: (code) => {
+        onRequestStart: () => undefined,
+        onResponseStart: (_, code) => {
           status = code;
-          return true;
         },
-        onData: (chunk) => chunks.push(chunk) > 0,
-        onComplete: () => (status <= 204 ? resolve : reject)(Buffer.concat(chunks).toString()),
-        onError: reject,
+        onResponseData: (_, chunk) => chunks.push(chunk),
+        onResponseEnd: () => (status <= 204 ? resolve : reject)(Buffer.concat(chunks).toString()),
+        onResponseError: (_, error) => reject(error),
       },
     );
   });
