@@ -16,6 +16,7 @@ if os.getenv("QUIET") ~= "0" then response = nil end
 
 done = function(summary, latency, requests)
   local e = summary.errors
+  io.write(string.format("figure\trequests\t%d\n", summary.requests))
   io.write(string.format("figure\trequests_per_s\t%.2f\n", summary.requests / (summary.duration / 1e6)))
   io.write(string.format("figure\tp50_ms\t%.4f\n", latency:percentile(50) / 1000))
   io.write(string.format("figure\tp99_ms\t%.4f\n", latency:percentile(99) / 1000))

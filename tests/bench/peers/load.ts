@@ -89,6 +89,7 @@ async function delayed() {
 // the numbers of jobs give each system a few seconds of work
 const workloads: Record<string, () => Promise<void>> = {
   single: () => drain(isJofka ? 50_000 : 20_000, () => queue.work(WORKERS, 1, count)),
+  jobs: () => drain(10_000, () => queue.work(WORKERS, 1, count)),
   serial: () => drain(3000, () => queue.work(1, 1, count)),
   waiting: () => drain(10_000, () => queue.work(WORKERS, 1, () => setTimeout(1 + (count() % 5)))),
   hundred: () => drain(isJofka ? 400_000 : 60_000, () => queue.work(WORKERS, 100, count)),

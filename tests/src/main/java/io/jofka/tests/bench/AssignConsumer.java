@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /**
  * A process that reads a topic to its end without a group, and prints records, bytes, seconds, its own processor seconds
  * and the mean latency of a fetch in milliseconds. Uses the settings of
- * Kafka's ConsumerPerformance. With {@code -Drecords=N} it waits for that many. usage: AssignConsumer TOPIC PARTITIONS SETTING=VALUE...
+ * Kafka's ConsumerPerformance. usage: AssignConsumer TOPIC PARTITIONS SETTING=VALUE...
  */
 public final class AssignConsumer {
     private AssignConsumer() {}
@@ -41,10 +41,9 @@ public final class AssignConsumer {
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            long stored = consumer.endOffsets(all).values().stream()
+            long end = consumer.endOffsets(all).values().stream()
                     .mapToLong(Long::longValue)
                     .sum();
-            long end = Long.getLong("records", stored);
             long records = 0;
             long bytes = 0;
             long cpuBefore = cpuNanos();

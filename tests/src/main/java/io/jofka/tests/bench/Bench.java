@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
  * <p>usage: Bench [kafka] [flushing] [nonode] [noforced] [noreplicated] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
- * [out=FILE] WHAT..., where WHAT is produce, producers, consume, tail, follow, latency, transactions, memory, rest, live, sdk, streams, groups or
+ * [out=FILE] WHAT..., where WHAT is produce, consume, follow, latency, transactions, rest, live, sdk, streams, groups or
  * startup. With {@code secure}, clients log in over TLS.
  */
 public final class Bench {
@@ -53,18 +53,7 @@ public final class Bench {
 
     private void startServers(List<Server> servers) {
         boolean load = List.of(
-                        "produce",
-                        "producers",
-                        "consume",
-                        "tail",
-                        "follow",
-                        "latency",
-                        "transactions",
-                        "memory",
-                        "rest",
-                        "live",
-                        "sdk",
-                        "streams")
+                        "produce", "consume", "follow", "latency", "transactions", "rest", "live", "sdk", "streams")
                 .stream()
                 .anyMatch(options::has);
         if (options.has("kafka") && load) {
@@ -129,16 +118,6 @@ public final class Bench {
         if (options.has("produce")) {
             eachShape(runs, (size, partitions) -> each(target -> kafka.produce(target, size, partitions)));
         }
-        if (options.has("producers")) {
-            for (int count : options.numbers("counts", "1,30,300")) {
-                eachShape(
-                        runs,
-                        (size, partitions) -> each(target -> kafka.produceWithMany(target, size, partitions, count)));
-            }
-        }
-        if (options.has("tail")) {
-            eachShape(runs, (size, partitions) -> each(target -> kafka.tail(target, size, partitions)));
-        }
         if (options.has("consume")) {
             consume(kafka, runs);
         }
@@ -157,9 +136,6 @@ public final class Bench {
             }
         }
         follow(options.has("follow") ? runs : 0);
-        if (options.has("memory")) {
-            memory();
-        }
         if (options.has("rest")) {
             rest(kafka, runs);
         }
@@ -200,13 +176,6 @@ public final class Bench {
                     sizeAndPartitions.accept(size, partitions);
                 }
             }
-        }
-    }
-
-    /** Resident memory after the loads that all servers have had, which are those over the Kafka protocol. */
-    private void memory() {
-        for (BenchTarget target : BenchTarget.onePerServer(targets)) {
-            figures.add(target.name(), "memory", "one node after the load", target.residentMiB(), "MiB");
         }
     }
 

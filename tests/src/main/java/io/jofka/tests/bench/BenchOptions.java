@@ -28,6 +28,15 @@ final class BenchOptions {
         return words.contains(word);
     }
 
+    Set<String> words() {
+        return Set.copyOf(words);
+    }
+
+    /** The names of the settings that are given. */
+    Set<String> names() {
+        return Set.copyOf(values.keySet());
+    }
+
     String text(String name, String otherwise) {
         return values.getOrDefault(name, otherwise);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Benchmarks a cluster of three nodes and, optionally, a cluster of three Apache Kafka nodes. See tests/README.md.
  *
  * <p>usage: ClusterBench [kafka] [flushing] [nonode] [noforced] [noreplicated] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
- * where WHAT is produce, latency, transactions, idle, sdk, memory, failover, rolling, election, partitions or metadata
+ * where WHAT is latency, transactions, idle, sdk, failover, rolling, election, partitions or metadata
  */
 public final class ClusterBench {
     private static final int NODES = 3;
@@ -36,11 +36,8 @@ public final class ClusterBench {
     public static void main(String[] args) {
         ClusterBench bench = new ClusterBench(args);
         try {
-            if (Stream.of("produce", "latency", "transactions", "idle", "sdk").anyMatch(bench.options::has)) {
+            if (Stream.of("latency", "transactions", "idle", "sdk").anyMatch(bench.options::has)) {
                 bench.load();
-            }
-            if (bench.options.has("memory")) {
-                bench.memory();
             }
             if (bench.options.has("failover")) {
                 bench.failover();
@@ -134,14 +131,6 @@ public final class ClusterBench {
             }
         }
         figures.recording(true);
-        for (int run = 0; options.has("produce") && run < options.number("runs", 5); run++) {
-            for (int size : sizes()) {
-                for (BenchTarget target : targets) {
-                    Bench.sync();
-                    load.produce(target, size, 12);
-                }
-            }
-        }
         if (options.has("sdk")) {
             sdk(targets, load);
         }
@@ -153,9 +142,6 @@ public final class ClusterBench {
         }
         if (options.has("idle")) {
             idle(targets);
-        }
-        for (BenchTarget target : BenchTarget.onePerServer(targets)) {
-            figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
         }
     }
 
@@ -226,41 +212,6 @@ public final class ClusterBench {
             }
         }
         figures.recording(true);
-    }
-
-    /**
-     * Measures resident memory after the same load, one cluster at a time. Kafka is also measured with the heap size of
-     * our nodes.
-     */
-    private void memory() {
-        if (options.has("kafka")) {
-            try (Cluster cluster = kafka(Map.of())) {
-                loaded(target("kafka", cluster, Map.of()));
-            }
-            List<String> ours = launcherOptions().stream()
-                    .filter(option -> option.startsWith("-Xm"))
-                    .toList();
-            try (Cluster cluster = KafkaCluster.start(NODES, ours, Map.of())) {
-                loaded(target("kafka-our-heap", cluster, Map.of()));
-            }
-        }
-        if (!options.has("nonode")) {
-            try (JofkaCluster cluster = jofka()) {
-                loaded(target("jofka", cluster, Map.of("durability", "replicated")));
-            }
-        }
-    }
-
-    private void loaded(BenchTarget target) {
-        figures.add(target.name(), "memory", "three nodes, started", target.residentMiB(), "MiB");
-        KafkaLoad load = new KafkaLoad(figures, scratch, Double.parseDouble(options.text("scale", "1")));
-        figures.recording(false);
-        for (int run = 0; run < options.number("runs", 5); run++) {
-            load.produce(target, 1024, 12);
-            load.produce(target, 100, 12);
-        }
-        figures.recording(true);
-        figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
     }
 
     private void rolling() {

@@ -37,7 +37,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class Failover {
     private static final int PARTITIONS = 12;
     private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final Duration STEADY = Duration.ofSeconds(3);
+    private static final Duration STEADY = Duration.ofSeconds(1);
     private static final Duration RECOVERED = Duration.ofSeconds(90);
 
     private final Figures figures;

@@ -30,13 +30,23 @@ final class KafkaConnection implements AutoCloseable {
     }
 
     AbstractResponse call(AbstractRequest request) throws IOException {
-        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "load", correlation++);
-        ByteBuffer bytes = request.serializeWithHeader(header);
-        ByteBuffer frame = ByteBuffer.allocate(4 + bytes.remaining());
-        frame.putInt(bytes.remaining()).put(bytes);
-        out.write(frame.array());
+        RequestHeader header = header(request, correlation++);
+        out.write(frame(request, header));
         byte[] answer = in.readNBytes(in.readInt());
         return AbstractResponse.parseResponse(ByteBuffer.wrap(answer), header);
+    }
+
+    static RequestHeader header(AbstractRequest request, int correlation) {
+        return new RequestHeader(request.apiKey(), request.version(), "load", correlation);
+    }
+
+    /** The bytes of a request, with their length in front. */
+    static byte[] frame(AbstractRequest request, RequestHeader header) {
+        ByteBuffer bytes = request.serializeWithHeader(header);
+        return ByteBuffer.allocate(4 + bytes.remaining())
+                .putInt(bytes.remaining())
+                .put(bytes)
+                .array();
     }
 
     @Override

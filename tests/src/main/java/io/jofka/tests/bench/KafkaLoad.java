@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Produces and consumes over the Kafka protocol, with Kafka's own producer tool and a consumer without a group. */
 final class KafkaLoad {
@@ -64,29 +62,6 @@ final class KafkaLoad {
         after.report(before, figures, target.name(), config, new Amount(counted + warm, size).megabytes(), "MB");
     }
 
-    /** The same records from so many producers. */
-    void produceWithMany(BenchTarget target, int size, int partitions, int producers) {
-        String topic = target.createTopic(partitions);
-        Amount amount = new Amount(records(size), size);
-        List<String> command = new ArrayList<>(List.of(
-                java(),
-                "-Xms512m",
-                "-Xmx512m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ManyProducers.class.getName(),
-                topic));
-        Stream.of(producers, records(size), size).map(String::valueOf).forEach(command::add);
-        target.client().forEach((key, value) -> command.add(key + "=" + value));
-        List<Double> cpuBefore = target.cpuByProcess();
-        double seconds =
-                Double.parseDouble(Commands.run(DEADLINE, command).orFail().strip());
-        String config = "size=" + size + ",parts=" + partitions + ",producers=" + producers;
-        addCpu(target.name(), "produce", config, cpuBefore, target.cpuByProcess(), amount);
-        figures.add(target.name(), "produce_mb", config, amount.megabytes() / seconds, "MB/s");
-        target.deleteTopic(topic);
-    }
-
     /** What the servers handled while their processor time was measured. */
     private record Amount(double records, double recordBytes) {
         double megabytes() {
@@ -123,29 +98,9 @@ final class KafkaLoad {
         return topic;
     }
 
-    /** Measures the servers while a consumer reads the records as they are produced. */
-    void tail(BenchTarget target, int size, int partitions) {
-        String topic = target.createTopic(partitions);
-        int count = records(size);
-        List<Double> cpuBefore = target.cpuByProcess();
-        CompletableFuture<String> consumer = CompletableFuture.supplyAsync(
-                () -> read(target, topic, partitions, List.of("-Drecords=" + count)), Thread.ofVirtual()::start);
-        perf(target, topic, count, size, List.of(), Map.of("acks", "all"));
-        var _ = consumer.join();
-        addCpu(
-                target.name(),
-                "tail",
-                "size=" + size + ",parts=" + partitions,
-                cpuBefore,
-                target.cpuByProcess(),
-                new Amount(count, size));
-        target.deleteTopic(topic);
-    }
-
-    private static String read(BenchTarget target, String topic, int partitions, List<String> jvm) {
+    private static String read(BenchTarget target, String topic, int partitions) {
         // the first use of memory costs more than a fetch, and how much is used depends on the size of responses
         List<String> command = new ArrayList<>(List.of(java(), "-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch"));
-        command.addAll(jvm);
         command.addAll(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -158,7 +113,7 @@ final class KafkaLoad {
 
     void consume(BenchTarget target, String topic, int size, int partitions) {
         List<Double> cpuBefore = target.cpuByProcess();
-        String out = read(target, topic, partitions, List.of());
+        String out = read(target, topic, partitions);
         List<Double> cpuAfter = target.cpuByProcess();
         String[] fields = out.strip().split("\t", -1);
         String config = "size=" + size + ",parts=" + partitions;

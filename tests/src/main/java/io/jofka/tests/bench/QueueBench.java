@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,9 +38,6 @@ public final class QueueBench {
     private final Figures figures;
     private final ShareLoad shares;
     private final Deque<Runnable> stops = new ArrayDeque<>();
-
-    /** @param system selects the client in peers/load.ts */
-    private record Peer(String name, String system, int port, long pid) {}
 
     private QueueBench(String[] args) {
         options = new BenchOptions(args);
@@ -129,58 +125,57 @@ public final class QueueBench {
         targets.forEach(target -> shares.latency(target, true));
     }
 
-    private List<Peer> beside(NodeProcess node, String... systems) {
-        List<Peer> peers = new ArrayList<>(
-                List.of(new Peer("jofka-forced", "forced", node.rest().getPort(), node.pid())));
+    private List<WorkerLoad> beside(NodeProcess node, String... systems) {
+        List<WorkerLoad> peers = new ArrayList<>(
+                List.of(new WorkerLoad("jofka-forced", "forced", node.rest().getPort(), node.pid())));
         for (String system : options.has("nopeers") ? List.<String>of() : List.of(systems)) {
             QueueServer server = QueueServer.start(system);
             stops.push(server::close);
-            peers.add(new Peer(system, system, server.port(), server.pid()));
+            peers.add(new WorkerLoad(system, system, server.port(), server.pid()));
         }
         return peers;
     }
 
     private void rest() {
         NodeProcess node = node();
-        List<Peer> peers = beside(node, "bullmq", "rabbitmq", "nats");
-        peers.add(new Peer("jofka", "replicated", node.rest().getPort(), node.pid()));
-        inTurns(
-                peers.stream()
-                        .filter(peer -> !Set.of("nats", "replicated").contains(peer.system))
-                        .toList(),
-                peer -> load(peer, "single"));
-        inTurns(peers.stream().filter(peer -> !peer.system.equals("bullmq")).toList(), peer -> load(peer, "hundred"));
+        List<WorkerLoad> peers = beside(node, "rabbitmq", "nats");
+        peers.add(new WorkerLoad("jofka", "replicated", node.rest().getPort(), node.pid()));
+        inTurns(peers, peer -> peer.run(figures, "hundred"));
     }
 
     private void worker() {
         NodeProcess node = node();
-        List<Peer> peers = beside(node, "bullmq");
+        List<WorkerLoad> peers = beside(node, "bullmq");
         // the client's worker sends too few requests to get the node's code compiled
         figures.recording(false);
-        load(peers.getFirst(), "single");
-        load(peers.getFirst(), "hundred");
-        peers.set(0, new Peer("jofka-forced", "client", node.rest().getPort(), node.pid()));
+        peers.getFirst().run(figures, "single");
+        peers.getFirst().run(figures, "hundred");
+        peers.set(0, new WorkerLoad("jofka-forced", "client", node.rest().getPort(), node.pid()));
         for (String workload : List.of("single", "waiting", "serial")) {
-            inTurns(peers, peer -> load(peer, workload));
+            inTurns(peers, peer -> peer.run(figures, workload));
         }
     }
 
     private void push() {
         inTurns(beside(node(), "bullmq"), peer -> {
-            load(peer, "push");
-            if (peer.system.equals("forced")) {
-                load(peer, "push-beside-silent");
-                load(peer, "push-beside-full");
+            peer.run(figures, "push");
+            if (peer.system().equals("forced")) {
+                peer.run(figures, "push-beside-silent");
+                peer.run(figures, "push-beside-full");
             }
         });
     }
 
     private void delayed() {
         NodeProcess node = node();
-        for (Peer peer : beside(node, "bullmq")) {
-            load(peer, "delayed");
+        for (WorkerLoad peer : beside(node, "bullmq")) {
+            peer.run(figures, "delayed");
             figures.add(
-                    peer.name, "memory", "delayed", ProcessFigures.of(peer.pid).residentMiB(), "MiB");
+                    peer.name(),
+                    "memory",
+                    "delayed",
+                    ProcessFigures.of(peer.pid()).residentMiB(),
+                    "MiB");
         }
         figures.add("jofka-forced", "live_heap", "delayed", liveHeapMiB(node), "MiB");
         node.kill();
@@ -198,25 +193,6 @@ public final class QueueBench {
                 "delayed=" + delayed,
                 (System.nanoTime() - readyNanos) / 1e9,
                 "s");
-    }
-
-    private void load(Peer peer, String workload) {
-        String program =
-                Folders.root().resolve("tests/bench/peers/target/load.js").toString();
-        Commands.run(
-                        Duration.ofMinutes(10),
-                        List.of(
-                                "node",
-                                program,
-                                peer.system,
-                                Integer.toString(peer.port),
-                                Long.toString(peer.pid),
-                                workload))
-                .orFail()
-                .lines()
-                .map(line -> line.split("\t", -1))
-                .forEach(fields ->
-                        figures.add(peer.name, fields[0], workload, Double.parseDouble(fields[1]), fields[2]));
     }
 
     /** Makes the node collect all garbage. */

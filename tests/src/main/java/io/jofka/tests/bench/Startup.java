@@ -24,6 +24,8 @@ import java.util.concurrent.locks.LockSupport;
  * some idle seconds.
  */
 final class Startup {
+    static final String FRESH = "fresh folder";
+
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     private final Figures figures;
@@ -50,8 +52,18 @@ final class Startup {
     void run() {
         Path data = Folders.temporary("startup");
         try {
-            one(data, "fresh folder");
-            one(data, "second start");
+            one(data, FRESH, IDLE);
+            one(data, "second start", IDLE);
+        } finally {
+            Folders.delete(data);
+        }
+    }
+
+    /** Runs {@code ./jofka up} with an empty folder, and stops the node as soon as it is ready. */
+    void runFresh() {
+        Path data = Folders.temporary("startup");
+        try {
+            one(data, FRESH, Duration.ZERO);
         } finally {
             Folders.delete(data);
         }
@@ -60,8 +72,7 @@ final class Startup {
     /** Starts Apache Kafka with an empty folder and again with the same folder, for comparison. */
     void kafka(int heapMiB) {
         try (KafkaNode node = KafkaNode.start(heapMiB, Map.of())) {
-            figures.add(
-                    "kafka", "start_to_ready", "fresh folder", node.readyAfter().toNanos() / 1e6, "ms");
+            figures.add("kafka", "start_to_ready", FRESH, node.readyAfter().toNanos() / 1e6, "ms");
             node.restart();
             figures.add(
                     "kafka", "start_to_ready", "second start", node.readyAfter().toNanos() / 1e6, "ms");
@@ -94,7 +105,7 @@ final class Startup {
         return Commands.run(Duration.ofMinutes(2), command);
     }
 
-    private void one(Path data, String config) {
+    private void one(Path data, String config, Duration idle) {
         long started = System.nanoTime();
         Process process = launch(data);
         try (BufferedReader lines =
@@ -109,7 +120,7 @@ final class Startup {
             figures.add(name, "start_to_ready", config, (System.nanoTime() - started) / 1e6, "ms");
             figures.add(
                     name, "start_cpu", config, ProcessFigures.of(process.pid()).cpuSeconds() * 1000, "ms");
-            LockSupport.parkNanos(IDLE.toNanos());
+            LockSupport.parkNanos(idle.toNanos());
             figures.add(
                     name,
                     "idle_memory",

@@ -1,5 +1,6 @@
 package io.jofka.tests.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -20,36 +22,51 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Producers that write transactions one after the other, each over all partitions of a topic. */
 final class TransactionLoad {
+    /** Enough for the producers to connect, if the server and this JVM are warm. */
+    static final Duration SHORT_LEAD_IN = Duration.ofMillis(500);
+
     private static final int PARTITIONS = 4;
     private static final int RECORDS = 100;
     private static final int SIZE = 1_024;
-    private static final long WARM_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final Figures figures;
+    private final Duration leadIn;
+    private final LongAdder committed = new LongAdder();
 
     TransactionLoad(Figures figures) {
-        this.figures = figures;
+        this(figures, Duration.ofSeconds(4));
     }
 
-    /** As fast as the producers can. */
-    void run(BenchTarget target, int producers, int seconds) {
-        run(target, producers, seconds, 0);
+    /** @param leadIn how long the producers run before their commits are measured */
+    TransactionLoad(Figures figures, Duration leadIn) {
+        this.figures = figures;
+        this.leadIn = leadIn;
+    }
+
+    static String config(int producers, int rate) {
+        return "producers=" + producers + (rate == 0 ? "" : ",rate=" + rate);
+    }
+
+    /** As fast as the producers can. Returns the transactions a second. */
+    double run(BenchTarget target, int producers, int seconds) {
+        return run(target, producers, seconds, 0);
     }
 
     /** @param rate transactions that each producer begins in a second, if it can; 0 for as many as it can */
-    void run(BenchTarget target, int producers, int seconds, int rate) {
+    double run(BenchTarget target, int producers, int seconds, int rate) {
         String topic = target.createTopic(PARTITIONS);
         List<Long> commits = new ArrayList<>();
-        long counted = System.nanoTime() + WARM_NANOS;
-        Schedule schedule = new Schedule(
-                counted,
-                counted + TimeUnit.SECONDS.toNanos(seconds),
-                rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate);
         try (ExecutorService threads = Executors.newFixedThreadPool(producers)) {
             // the first transaction creates the topic of the coordinators
             produce(target, topic, "first", new Schedule(0, 0, 0));
             storeAs(target);
+            committed.reset();
             double cpuBefore = target.cpuSeconds();
+            long counted = System.nanoTime() + leadIn.toNanos();
+            Schedule schedule = new Schedule(
+                    counted,
+                    counted + TimeUnit.SECONDS.toNanos(seconds),
+                    rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate);
             List<Future<List<Long>>> running = new ArrayList<>();
             for (int i = 0; i < producers; i++) {
                 String id = "bench-" + i;
@@ -58,14 +75,7 @@ final class TransactionLoad {
             for (Future<List<Long>> each : running) {
                 commits.addAll(each.get());
             }
-            double cpu = target.cpuSeconds() - cpuBefore;
-            report(
-                    target,
-                    "producers=" + producers + (rate == 0 ? "" : ",rate=" + rate) + ",records=" + RECORDS + ",size="
-                            + SIZE,
-                    seconds,
-                    commits,
-                    cpu);
+            report(target, config(producers, rate), seconds, commits, target.cpuSeconds() - cpuBefore);
         } catch (ExecutionException e) {
             throw new IllegalStateException(target.name(), e.getCause());
         } catch (InterruptedException e) {
@@ -73,6 +83,7 @@ final class TransactionLoad {
             throw new IllegalStateException(e);
         }
         target.deleteTopic(topic);
+        return (double) commits.size() / seconds;
     }
 
     /** The coordinators' records get the durability of the other records, which is that of Apache Kafka or stricter. */
@@ -97,7 +108,7 @@ final class TransactionLoad {
     private record Schedule(long counted, long end, long interval) {}
 
     /** Returns how long each counted commit took, in nanoseconds. */
-    private static List<Long> produce(BenchTarget target, String topic, String id, Schedule schedule) {
+    private List<Long> produce(BenchTarget target, String topic, String id, Schedule schedule) {
         List<Long> commits = new ArrayList<>();
         Map<String, Object> settings = target.client();
         settings.put("transactional.id", id);
@@ -119,6 +130,7 @@ final class TransactionLoad {
                 producer.flush();
                 long began = System.nanoTime();
                 producer.commitTransaction();
+                committed.increment();
                 if (began > schedule.counted) {
                     commits.add(System.nanoTime() - began);
                 }
@@ -134,7 +146,6 @@ final class TransactionLoad {
         figures.add(target.name(), "transactions", config, perSecond, "per second");
         figures.add(target.name(), "commit_p50", config, BenchTarget.quantile(sorted, 0.5) / 1e6, "ms");
         figures.add(target.name(), "commit_p99", config, BenchTarget.quantile(sorted, 0.99) / 1e6, "ms");
-        double all = perSecond * (seconds + TimeUnit.NANOSECONDS.toSeconds(WARM_NANOS));
-        figures.add(target.name(), "transaction_cpu", config, cpu * 1_000 / all, "ms each");
+        figures.add(target.name(), "transaction_cpu", config, cpu * 1_000 / committed.sum(), "ms each");
     }
 }
