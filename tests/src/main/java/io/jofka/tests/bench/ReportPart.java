@@ -28,6 +28,7 @@ final class ReportPart implements AutoCloseable {
     private static final WarmUp FIRST_LOAD = new WarmUp(30, 40);
     private static final WarmUp FIRST_CLUSTER_LOAD = new WarmUp(90, 100);
     private static final WarmUp OTHER_CODE = WarmUp.atMost(20);
+    private static final WarmUp LONG_SLICES = WarmUp.atMost(32);
     private static final WarmUp SIMILAR_CODE = WarmUp.atMost(12);
 
     private final Figures figures;
@@ -102,7 +103,7 @@ final class ReportPart implements AutoCloseable {
         cleanUps.push(helidon::close);
         URI empty = URI.create("http://127.0.0.1:" + helidon.port() + "/api/v1/topics/bench/records");
         List<PostLoad.Target> targets = new ArrayList<>(List.of(new PostLoad.Target("helidon", empty, helidon.pid())));
-        for (BenchTarget target : withRest(servers.all())) {
+        for (BenchTarget target : withRest(servers.atDefaults())) {
             String topic = target.createTopic(PumpTopic.PARTITIONS);
             cleanUps.push(() -> target.deleteTopic(topic));
             URI url = new Rest(target.rest().orElseThrow()).uri("/topics/" + topic + "/records");
@@ -136,7 +137,7 @@ final class ReportPart implements AutoCloseable {
                         .map(load -> new Rounds.Load(
                                 load.name(), "jobs", List.of(load.pid()), _ -> load.run(figures, "jobs")))
                         .toList(),
-                OTHER_CODE,
+                LONG_SLICES,
                 Rounds.USUAL_SECONDS);
     }
 
@@ -148,7 +149,7 @@ final class ReportPart implements AutoCloseable {
                         .map(target -> Rounds.Load.on(
                                 target, config, seconds -> load.run(target, TRANSACTIONAL_PRODUCERS, (int) seconds)))
                         .toList(),
-                OTHER_CODE,
+                LONG_SLICES,
                 SHORT_SECONDS);
     }
 
