@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
  * completes no other flush for up to a second. Thread-safe.
  */
 final class EarlyFlush {
-    private static final int THRESHOLD_BYTES = 4 << 20;
+    /** The flush of a piece holds up the journal, so its size sets the tail latency of producers. */
+    private static final int THRESHOLD_BYTES = 512 << 10;
+
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Clock clock;

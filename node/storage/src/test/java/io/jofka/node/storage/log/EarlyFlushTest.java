@@ -28,7 +28,7 @@ class EarlyFlushTest {
             0.5,
             86_400_000,
             Optional.empty());
-    private static final String MEBIBYTE = "x".repeat(1 << 20);
+    private static final String QUARTER_PIECE = "x".repeat(128 << 10);
 
     private final LogKit kit = new LogKit();
     private LogDirectory directory;
@@ -54,12 +54,12 @@ class EarlyFlushTest {
 
     private void append(int records) {
         for (int i = 0; i < records; i++) {
-            LogKit.append(unawaited, 0, 1, MEBIBYTE);
+            LogKit.append(unawaited, 0, 1, QUARTER_PIECE);
         }
     }
 
     @Test
-    void logIsFlushedInPiecesOfFourMebibytesWhileOthersAreFlushed() {
+    void logIsFlushedInPiecesOfHalfAMebibyteWhileOthersAreFlushed() {
         flushOther();
         append(3);
         assertThat(unawaited.flushedOffset(), is(0L));
