@@ -18,6 +18,14 @@ public interface ProduceService {
     CompletableFuture<ProduceOutcome> produce(TopicPartition partition, ByteBuffer batches, ProduceOptions options);
 
     /**
+     * Whether {@link #produce} would only check these batches as they are and append them, which an event loop may do. Decompressing
+     * them and checking them against a schema can take long, and can wait. The bytes need not be valid.
+     */
+    default boolean isQuick(TopicPartition partition, ByteBuffer batches) {
+        return false;
+    }
+
+    /**
      * Completes when everything now queued for the partition is processed. A caller rejected with {@code OVERLOADED}
      * because the queue was full can then try again.
      */

@@ -78,7 +78,7 @@ final class ChunkPool {
 
     private @Nullable Chunk acquireUnits(int size, long waitMs) throws InterruptedException {
         int wanted = unitsOf(size);
-        if (wanted > 0 && !freeUnits.tryAcquire(wanted, waitMs, TimeUnit.MILLISECONDS)) {
+        if (wanted > 0 && !takeUnits(wanted, waitMs)) {
             return null;
         }
         ByteBuffer bytes = take(size);
@@ -90,6 +90,13 @@ final class ChunkPool {
             return null;
         }
         return new Chunk(this, bytes);
+    }
+
+    /** Without a wait, an interrupt has no effect: it may be meant for other work of the caller's thread. */
+    private boolean takeUnits(int wanted, long waitMs) throws InterruptedException {
+        return waitMs == 0
+                ? !freeUnits.hasQueuedThreads() && freeUnits.tryAcquire(wanted)
+                : freeUnits.tryAcquire(wanted, waitMs, TimeUnit.MILLISECONDS);
     }
 
     /**

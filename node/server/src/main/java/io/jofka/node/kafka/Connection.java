@@ -1,13 +1,9 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.access.AuthenticationFailure;
-import io.jofka.node.access.Resource;
-import io.jofka.node.access.ResourceType;
-import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.security.ClientQuotas;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,29 +13,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.UnknownServerException;
-import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection. Its thread reads requests, has them processed one after the other, and writes the
- * responses in the same order (see {@link ResponseWriter}). Invalid input can at worst close this connection, with a
- * single logged reason.
+ * A client connection. Its requests are handled one after the other, and {@link ResponseWriter} sends the responses in the same
+ * order. Invalid input can at worst close this connection, with a single logged reason.
+ *
+ * <p>The <em>reader</em> is the thread that may take requests now. That is the connection's own thread, or the
+ * {@link SocketLoop} to which it has lent the input. A loop handles {@linkplain ReceivedRequest#isQuick quick} requests
+ * itself, and returns the input for anything that could wait.
  */
 final class Connection implements Runnable, ClientConnection {
     private static final int HANDSHAKE_MS = 10_000;
     private static final int LOGIN_MS = 10_000;
     private static final long MAX_REJECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final SocketChannel channel;
+    private final ClientSocket socket;
     private final TransportLayer transport;
     private final String address;
     private final BindAddress bind;
@@ -58,10 +47,18 @@ final class Connection implements Runnable, ClientConnection {
     private volatile long openingSinceNanos = FrameReader.NEVER;
     private volatile long openSinceNanos = FrameReader.NEVER;
 
-    /** @param transport the transport over the channel */
+    /** What a loop has begun and the connection's thread must finish. Only the reader uses it. */
+    private @Nullable Unfinished unfinished;
+
+    @FunctionalInterface
+    private interface Unfinished {
+        void finish() throws IOException, InterruptedException;
+    }
+
+    /** @param transport the transport over the socket */
     Connection(
-            SocketChannel channel, TransportLayer transport, String address, BindAddress bind, ListenerContext shared) {
-        this.channel = channel;
+            ClientSocket socket, TransportLayer transport, String address, BindAddress bind, ListenerContext shared) {
+        this.socket = socket;
         this.transport = transport;
         this.address = address;
         this.bind = bind;
@@ -81,8 +78,7 @@ final class Connection implements Runnable, ClientConnection {
         if (mustLogIn) {
             inbound.expectLogin();
         }
-        this.outbox = new ResponseWriter(
-                transport, shared.memory().responses(), shared.limits(), shared.clock(), this::failed);
+        this.outbox = new ResponseWriter(socket, transport, shared, this::failed);
     }
 
     @Override
@@ -96,7 +92,6 @@ final class Connection implements Runnable, ClientConnection {
             failed(e);
         } finally {
             abort();
-            outbox.discardBufferedResponses();
             inbound.close();
             shared.ended(this);
             closed.complete(draining);
@@ -142,31 +137,141 @@ final class Connection implements Runnable, ClientConnection {
                 // Also before the connection closes because of an invalid request: the earlier requests were valid.
                 outbox.flush();
             }
-        } while (!draining && inbound.fill());
+        } while (receive());
         outbox.awaitDrained();
         transport.end();
     }
 
+    /** Waits until this thread has something to do. Returns false if no more requests are to be read. */
+    private boolean receive() throws IOException, InterruptedException {
+        if (draining) {
+            return false;
+        }
+        var _ = inbound.prepareRead(true);
+        int count = inbound.read();
+        if (count == 0) {
+            socket.lendInput(this::serveOnLoop);
+        }
+        return count >= 0;
+    }
+
     private void serveReceived() throws IOException, InterruptedException {
-        for (Frame frame = inbound.next(); frame != null; frame = inbound.next()) {
-            if (draining) {
-                frame.release();
+        Unfinished rest = unfinished;
+        unfinished = null;
+        if (rest != null) {
+            rest.finish();
+        }
+        while (true) {
+            if (throttle.isThrottled()) {
+                outbox.flush();
+                interruptibly(() -> {
+                    throttle.pause(socket::isOpen);
+                    return true;
+                });
+            }
+            outbox.awaitCapacity();
+            Frame frame = draining || !socket.isOpen() ? null : inbound.next();
+            if (frame == null) {
                 return;
             }
             if (sasl.expectsBareToken()) {
                 handleBareToken(frame);
             } else {
-                dispatch(frame);
+                serveOnThread(decode(frame));
             }
             if (mustLogIn && sasl.login() != null) {
                 inbound.useRegularLimits();
             }
-            if (throttle.isThrottled()) {
+        }
+    }
+
+    private ReceivedRequest decode(Frame frame) {
+        ReceivedRequest request = ReceivedRequest.decode(frame, this, shared, outbox.isWaiting());
+        if (sasl.login() != null) {
+            inbound.useRegularLimits();
+        }
+        return request;
+    }
+
+    private void serveOnThread(ReceivedRequest request) throws IOException, InterruptedException {
+        try (request) {
+            if (request.isQuick()) {
+                socket.joinAppendingLoop();
+            } else {
+                // earlier responses must not wait for this handler
                 outbox.flush();
-                interruptibly(() -> {
-                    throttle.pause(channel::isOpen);
-                    return true;
-                });
+            }
+            finishOnThread(request, request.handle());
+        }
+    }
+
+    private void finishOnThread(ReceivedRequest request, HandlerReply reply) throws IOException, InterruptedException {
+        if (reply instanceof HandlerReply.Blocked blocked) {
+            try (request) {
+                try {
+                    outbox.flush();
+                } finally {
+                    // other partitions of the request may still use its memory
+                    request.submit(outbox, request.resume(blocked));
+                }
+            }
+        } else {
+            request.submit(outbox, reply);
+        }
+    }
+
+    /** See {@link ClientSocket.LoopReader}. */
+    private boolean serveOnLoop(SocketLoop loop) {
+        try {
+            do {
+                if (draining || inbound.read() < 0 || !serveQuickRequests(loop) || !inbound.prepareRead(false)) {
+                    return false;
+                }
+            } while (transport.hasBufferedInput());
+            return true;
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            // the loop has other connections to serve
+            unfinished = () -> {
+                throw e;
+            };
+            return false;
+        }
+    }
+
+    /** Returns false at the first request that needs the connection's thread. */
+    private boolean serveQuickRequests(SocketLoop loop) throws IOException {
+        if (!loop.appends() || sasl.expectsBareToken()) {
+            return false;
+        }
+        while (inbound.nextLength() <= ReceivedRequest.MAX_QUICK_BYTES && outbox.hasCapacity()) {
+            Frame frame = inbound.next();
+            if (frame == null) {
+                outbox.flushWithoutWaiting();
+                return true;
+            }
+            if (!serveIfQuick(decode(frame)) || throttle.isThrottled()) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private boolean serveIfQuick(ReceivedRequest request) throws IOException {
+        try {
+            if (!request.isQuick()) {
+                unfinished = () -> serveOnThread(request);
+                return false;
+            }
+            HandlerReply reply = request.handle();
+            if (reply instanceof HandlerReply.Blocked) {
+                unfinished = () -> finishOnThread(request, reply);
+                return false;
+            }
+            request.submit(outbox, reply);
+            return true;
+        } finally {
+            if (unfinished == null) {
+                request.close();
             }
         }
     }
@@ -183,136 +288,10 @@ final class Connection implements Runnable, ClientConnection {
                     .put(response)
                     .flip();
             while (bytes.hasRemaining()) {
-                transport.write(bytes);
+                transport.write(bytes, true);
             }
         } catch (AuthenticationFailure failure) {
             endAfterResponses("the login failed: " + failure.getMessage());
-        }
-    }
-
-    private void dispatch(Frame frame) throws IOException, InterruptedException {
-        boolean submitted = false;
-        try {
-            ByteBuffer bytes = frame.body();
-            short key = bytes.getShort(0);
-            short version = bytes.getShort(2);
-            ServedApi<?> api = shared.apis().find(key);
-            if (api == null) {
-                throw new ProtocolViolation("api key " + key + " is not supported");
-            }
-            if (!api.acceptsVersion(version)) {
-                throw new ProtocolViolation("version " + version + " of " + api.key().name + " is not supported");
-            }
-            sasl.admit(api.key());
-            ListenerMetrics.ApiMeter meter = shared.metrics().of(api);
-            meter.received(bytes.remaining());
-            ByteBufferAccessor in = new ByteBufferAccessor(bytes);
-            RequestHeaderData header = header(in, api, version);
-            ServedApi.Decoded decoded = decode(in, api, version);
-            if (sasl.login() != null) {
-                inbound.useRegularLimits();
-            }
-            if (api.mayWait()) {
-                outbox.flush();
-            }
-            short responseVersion = api.responseVersion(version);
-            PendingResponse exchange = new PendingResponse(
-                    frame,
-                    shared.metrics(),
-                    meter,
-                    responseVersion,
-                    api.key().responseHeaderVersion(responseVersion),
-                    header.correlationId(),
-                    shared.clock().nanos());
-            String clientId = header.clientId();
-            RequestContext call = new RequestContext(
-                    api.key(),
-                    version,
-                    header.correlationId(),
-                    clientId == null ? "" : clientId,
-                    this,
-                    outbox.isWaiting());
-            throttle.begin(call.clientId(), sasl.login() != null);
-            HandlerReply reply = handleRequest(api, decoded, call, frame);
-            if (reply instanceof HandlerReply.Blocked(Supplier<HandlerReply> rest)) {
-                outbox.flush();
-                reply = handleRequest(api, _ -> rest.get(), call, frame);
-            }
-            reply = throttle.end(api.key(), bytes.limit(), reply);
-            submitted = true;
-            outbox.submit(exchange, reply);
-        } finally {
-            if (!submitted) {
-                frame.release();
-            }
-        }
-    }
-
-    private static RequestHeaderData header(ByteBufferAccessor in, ServedApi<?> api, short version) {
-        try {
-            return new RequestHeaderData(in, api.key().requestHeaderVersion(version));
-        } catch (RuntimeException e) {
-            throw new ProtocolViolation("header of " + api.key().name + " cannot be read: " + e.getMessage());
-        }
-    }
-
-    private ServedApi.Decoded decode(ByteBufferAccessor in, ServedApi<?> api, short version) {
-        try {
-            int limit = shared.limits().maxControlFrameBytes();
-            if (in.remaining() > limit && ProduceRequestScan.otherBytes(in.buffer(), version) > limit) {
-                throw new ProtocolViolation("a produce request has more than " + limit + " bytes that are not records");
-            }
-            return api.decode(in, version);
-        } catch (RuntimeException e) {
-            throw new ProtocolViolation(api.key().name + " version " + version + " cannot be read: " + e.getMessage());
-        }
-    }
-
-    private HandlerReply handleRequest(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call, Frame frame) {
-        try {
-            if (api.rights().isOfClusterOnly()) {
-                call.require(ResourceType.CLUSTER, Resource.CLUSTER.name());
-            }
-            Errors exceeded = throttle.admit(api.key(), call.version());
-            return exceeded == Errors.NONE
-                    ? handleWithAuthor(api, decoded, call)
-                    : failed(api, call, frame, exceeded.exception());
-        } catch (AccessDenied denied) {
-            return failed(api, call, frame, denied.error().exception());
-        } catch (RuntimeException e) {
-            shared.metrics().bug();
-            shared.log().bug(address, api.key().name + " version " + call.version() + " failed", e);
-            return failed(api, call, frame, new UnknownServerException("the request failed unexpectedly"));
-        }
-    }
-
-    /** Names the client in the audit log, except for Produce and Fetch, which do not change the metadata. */
-    private HandlerReply handleWithAuthor(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call) {
-        return api.key() == ApiKeys.PRODUCE || api.key() == ApiKeys.FETCH
-                ? decoded.response(call)
-                : new ChangeAuthor(sasl.caller(), "kafka").call(() -> decoded.response(call));
-    }
-
-    private HandlerReply failed(ServedApi<?> api, RequestContext call, Frame frame, ApiException cause) {
-        ApiMessage error = errorResponse(api, call.version(), frame, cause);
-        if (error == null) {
-            disconnect("a request without a response failed: " + cause.getMessage());
-            return HandlerReply.NONE;
-        }
-        return new HandlerReply.Now(error);
-    }
-
-    /** Null if the request expects no response. */
-    private static @Nullable ApiMessage errorResponse(
-            ServedApi<?> api, short version, Frame frame, ApiException cause) {
-        ByteBufferAccessor in = new ByteBufferAccessor(frame.body().duplicate().position(0));
-        var _ = new RequestHeaderData(in, api.key().requestHeaderVersion(version));
-        try {
-            AbstractResponse error =
-                    AbstractRequest.parseRequest(api.key(), version, in).request.getErrorResponse(0, cause);
-            return error == null ? null : error.data();
-        } catch (IllegalArgumentException | InvalidRequestException e) {
-            throw new ProtocolViolation(api.key().name + " version " + version + " is invalid: " + e.getMessage());
         }
     }
 
@@ -399,7 +378,7 @@ final class Connection implements Runnable, ClientConnection {
             waitLock.unlock();
         }
         try {
-            channel.shutdownInput();
+            socket.channel().shutdownInput();
         } catch (IOException alreadyClosed) {
             abort();
         }
@@ -408,7 +387,7 @@ final class Connection implements Runnable, ClientConnection {
     /** Closes the connection immediately. Callable from any thread, repeatedly. */
     void abort() {
         try {
-            channel.close();
+            socket.close();
         } catch (IOException e) {
             shared.log().warn("closing the connection from " + address + " failed", e);
         }

@@ -3,6 +3,7 @@ package io.jofka.node.kafka;
 import io.jofka.node.common.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Splits the bytes of one connection into requests. Each read takes all available bytes, so that requests sent together
  * cost one system call. The requests are views of the same chunk, without a copy. Chunk sizes adapt to the traffic of
  * the connection. Until the client has sent a valid request, a chunk grows only as bytes arrive, so that a declared
- * length alone reserves no memory. Owned by the connection's thread; {@link #deadlineNanos} and {@link #idleSinceNanos}
+ * length alone reserves no memory. Owned by the connection's current reader; {@link #deadlineNanos} and {@link #idleSinceNanos}
  * may be read by any thread.
  */
 final class FrameReader {
@@ -113,30 +114,40 @@ final class FrameReader {
         }
     }
 
+    /** The declared length of the next request, or 0 if that has not arrived. */
+    int nextLength() {
+        return neededBytes() - LENGTH_BYTES;
+    }
+
     /**
-     * Blocks until more bytes arrive. Returns false if the client has closed its side. Call only after {@link #next}
-     * returned null.
+     * Provides the memory for the next {@link #read}. Call only after {@link #next} returned null.
+     *
+     * @return false if there is no memory and the caller may not wait for it
      */
-    boolean fill() throws IOException, InterruptedException {
-        int count;
-        boolean filled;
-        try {
-            Chunk target = ensureCapacity();
-            ByteBuffer bytes = target.bytes();
-            int room = bytes.isDirect() ? bytes.capacity() : Math.min(bytes.capacity(), end + HEAP_READ_STEP);
-            bytes.limit(room).position(end);
-            updateDeadline();
-            count = transport.read(bytes);
-            filled = end + count == bytes.capacity();
-        } finally {
-            endIdle();
-        }
-        if (count < 0) {
+    boolean prepareRead(boolean mayWait) throws InterruptedException {
+        endIdle();
+        if (!ensureCapacity(mayWait ? limits.frameMs() : 0)) {
+            if (mayWait) {
+                throw new ProtocolViolation("no memory available for a request within " + limits.frameMs() + " ms");
+            }
             return false;
         }
-        end += count;
-        adaptChunkSize(count, filled);
+        updateDeadline();
         return true;
+    }
+
+    /** See {@link ClientSocket#read}. After a result of 0, the preparation still holds. */
+    int read() throws IOException {
+        ByteBuffer bytes =
+                Objects.requireNonNull(chunk, "the read is not prepared").bytes();
+        int room = bytes.isDirect() ? bytes.capacity() : Math.min(bytes.capacity(), end + HEAP_READ_STEP);
+        int count = transport.read(bytes.limit(room).position(end));
+        if (count > 0) {
+            endIdle();
+            end += count;
+            adaptChunkSize(count, end == bytes.capacity());
+        }
+        return count;
     }
 
     private void updateDeadline() {
@@ -180,12 +191,15 @@ final class FrameReader {
         }
     }
 
-    /** Returns a chunk with free space after {@code end}. If the declared length is trusted, the whole request fits. */
-    private Chunk ensureCapacity() throws InterruptedException {
+    /**
+     * Gives the chunk free space after {@code end}. If the declared length is trusted, the whole request fits. Returns false
+     * if no memory becomes available in time.
+     */
+    private boolean ensureCapacity(long waitMs) throws InterruptedException {
         Chunk current = chunk;
         int pending = end - start;
         if (current == null || pending == 0) {
-            return prepareIdleBuffer(current);
+            return prepareIdleBuffer(current, waitMs);
         }
         int needed = neededBytes();
         boolean trustLength = trusted || pending >= ChunkPool.LARGEST / 2;
@@ -193,24 +207,24 @@ final class FrameReader {
         int free = current.capacity() - end;
         boolean fits = current.capacity() - start >= expectedBytes;
         if (fits && free > 0 && (free >= current.capacity() / 4 || pending > CHEAP_MOVE || !current.isExclusive())) {
-            return current;
+            return true;
         }
         if (current.isExclusive() && current.capacity() >= Math.max(expectedBytes, preferredChunkBytes) && start > 0) {
             current.bytes().limit(end).position(start);
             current.bytes().compact();
             start = 0;
             end = pending;
-            return current;
+            return true;
         }
         preferredChunkBytes = Math.max(preferredChunkBytes, Math.min(expectedBytes, ChunkPool.LARGEST));
-        return replace(current, pending, Math.max(expectedBytes, preferredChunkBytes));
+        return replace(current, pending, Math.max(expectedBytes, preferredChunkBytes), waitMs);
     }
 
     /**
      * The buffer for an idle connection: the usual size while few connections are idle, otherwise the smallest, which
      * does not count towards the limit.
      */
-    private Chunk prepareIdleBuffer(@Nullable Chunk current) throws InterruptedException {
+    private boolean prepareIdleBuffer(@Nullable Chunk current, long waitMs) throws InterruptedException {
         int usual = ChunkPool.sizeFor(Math.min(preferredChunkBytes, USUAL_CHUNK));
         if (current != null) {
             int capacity = current.capacity();
@@ -221,10 +235,10 @@ final class FrameReader {
                     start = 0;
                     end = 0;
                 }
-                return current;
+                return true;
             }
         }
-        return replace(current, 0, reserveIdle(usual) ? usual : ChunkPool.SMALLEST);
+        return replace(current, 0, reserveIdle(usual) ? usual : ChunkPool.SMALLEST, waitMs);
     }
 
     private boolean reserveIdle(int bytes) {
@@ -245,16 +259,16 @@ final class FrameReader {
         }
     }
 
-    private Chunk replace(@Nullable Chunk current, int pending, int bytes) throws InterruptedException {
+    private boolean replace(@Nullable Chunk current, int pending, int bytes, long waitMs) throws InterruptedException {
         if (current != null && pending == 0) {
             chunk = null;
             start = 0;
             end = 0;
             current.release();
         }
-        Chunk fresh = pool.acquire(bytes, limits.frameMs());
+        Chunk fresh = pool.acquire(bytes, waitMs);
         if (fresh == null) {
-            throw new ProtocolViolation("no memory available for a request within " + limits.frameMs() + " ms");
+            return false;
         }
         if (current != null && pending > 0) {
             fresh.bytes().clear().put(0, current.bytes(), start, pending);
@@ -263,11 +277,12 @@ final class FrameReader {
         chunk = fresh;
         start = 0;
         end = pending;
-        return fresh;
+        return true;
     }
 
     /** Releases the memory. */
     void close() {
+        endIdle();
         Chunk current = chunk;
         chunk = null;
         if (current != null) {

@@ -56,6 +56,7 @@ public final class KafkaListener {
     private final RateLimitedLog log;
     private final ListenerContext shared;
     private final ConnectionThreads threads = new ConnectionThreads();
+    private final SocketLoops loops = new SocketLoops();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicInteger open = new AtomicInteger();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -156,7 +157,8 @@ public final class KafkaListener {
     }
 
     /** Starts accepting connections. */
-    public void start() {
+    public void start() throws IOException {
+        loops.start();
         ports.forEach(port -> Thread.ofVirtual().name("kafka-accept").start(() -> accept(port)));
         Thread.ofVirtual().name("kafka-reaper").start(this::reap);
     }
@@ -189,6 +191,7 @@ public final class KafkaListener {
             }
         }
         connections.forEach(Connection::abort);
+        loops.stop();
         stopped.countDown();
     }
 
@@ -220,9 +223,10 @@ public final class KafkaListener {
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+            ClientSocket socket = new ClientSocket(channel, loops);
             connection = new Connection(
-                    channel,
-                    transport(channel, port.address()),
+                    socket,
+                    transport(socket, port.address()),
                     name(channel.getRemoteAddress(), port),
                     port.address(),
                     shared);
@@ -240,14 +244,14 @@ public final class KafkaListener {
         }
     }
 
-    private TransportLayer transport(SocketChannel channel, BindAddress bind) {
+    private TransportLayer transport(ClientSocket socket, BindAddress bind) {
         if (!bind.protocol().encrypted()) {
-            return new PlaintextLayer(channel);
+            return new PlaintextLayer(socket);
         }
         ChunkPool pool = shared.memory().responses();
         return shared.access().authorizer().policy().acceptsAllClients()
-                ? new OptionalTlsLayer(channel, first -> new TlsLayer(channel, engines.get(), handshakes, pool, first))
-                : new TlsLayer(channel, engines.get(), handshakes, pool);
+                ? new OptionalTlsLayer(socket, first -> new TlsLayer(socket, engines.get(), handshakes, pool, first))
+                : new TlsLayer(socket, engines.get(), handshakes, pool);
     }
 
     private static String name(SocketAddress address, Port port) {

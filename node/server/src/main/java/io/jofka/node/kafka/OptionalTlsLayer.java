@@ -4,14 +4,13 @@ import io.jofka.node.storage.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Serves clients with and without TLS, which it recognises by their first byte. */
 final class OptionalTlsLayer implements TransportLayer {
-    private final SocketChannel channel;
+    private final ClientSocket socket;
     private final Function<ByteBuffer, TransportLayer> encrypted;
 
     /** Bytes that were read to recognise the client and belong to its first request. */
@@ -20,15 +19,15 @@ final class OptionalTlsLayer implements TransportLayer {
     private TransportLayer transport;
 
     /** @param encrypted creates the transport of a client with TLS; receives the bytes that were already read */
-    OptionalTlsLayer(SocketChannel channel, Function<ByteBuffer, TransportLayer> encrypted) {
-        this.channel = channel;
+    OptionalTlsLayer(ClientSocket socket, Function<ByteBuffer, TransportLayer> encrypted) {
+        this.socket = socket;
         this.encrypted = encrypted;
-        this.transport = new PlaintextLayer(channel);
+        this.transport = new PlaintextLayer(socket);
     }
 
     @Override
     public void open() throws IOException, InterruptedException {
-        if (channel.read(first) < 0) {
+        if (socket.read(first) < 0) {
             throw new ClosedChannelException();
         }
         first.flip();
@@ -58,8 +57,13 @@ final class OptionalTlsLayer implements TransportLayer {
     }
 
     @Override
-    public void write(ByteBuffer source) throws IOException, InterruptedException {
-        transport.write(source);
+    public boolean hasBufferedInput() {
+        return transport.hasBufferedInput();
+    }
+
+    @Override
+    public void write(ByteBuffer source, boolean mayWait) throws IOException, InterruptedException {
+        transport.write(source, mayWait);
     }
 
     @Override

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An unanswered request: what is needed to encode its response, and the request's memory until it is released. Owned by
- * the thread that holds the response: first the reader, then possibly the writer.
+ * the thread that holds the response: first the reader, then the sender.
  */
 final class PendingResponse {
     private final Frame frame;

@@ -3,10 +3,9 @@ package io.jofka.node.kafka;
 import io.jofka.node.storage.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 
 /** Reads and writes the socket directly, with sendfile for slices of the log. */
-record PlaintextLayer(SocketChannel channel) implements TransportLayer {
+record PlaintextLayer(ClientSocket socket) implements TransportLayer {
     @Override
     public void open() {}
 
@@ -17,18 +16,18 @@ record PlaintextLayer(SocketChannel channel) implements TransportLayer {
 
     @Override
     public int read(ByteBuffer target) throws IOException {
-        return channel.read(target);
+        return socket.read(target);
     }
 
     @Override
-    public void write(ByteBuffer source) throws IOException {
-        channel.write(source);
+    public void write(ByteBuffer source, boolean mayWait) throws IOException {
+        socket.write(source, mayWait);
     }
 
     /** Returns 0 if the socket's buffer is full, because only a regular write waits for space. */
     @Override
     public long send(LogSlice slice, int from, int count) throws IOException {
-        return slice.transferTo(from, count, channel);
+        return slice.transferTo(from, count, socket.channel());
     }
 
     @Override

@@ -46,8 +46,9 @@ final class ResponseBuffer {
         return new ResponseBuffer(pool, chunk != null ? chunk : Chunk.onHeap(bytes));
     }
 
-    boolean hasCapacityFor(Sized response) {
-        return bytes.remaining() >= response.inlineBytes();
+    /** Whether the buffer has at most this many bytes, and no slices. */
+    boolean isInlineUpTo(int maxBytes) {
+        return bytes.position() <= maxBytes && splices.isEmpty();
     }
 
     /** A response with its size, which must be computed first because it precedes the response on the wire. */
@@ -152,20 +153,24 @@ final class ResponseBuffer {
         }
     }
 
-    /** Writes everything, blocking, and leaves the buffer empty. */
-    void write(TransportLayer transport, Progress progress) throws IOException, InterruptedException {
+    /**
+     * Writes everything, and leaves the buffer empty.
+     *
+     * @param mayWait must be true if the buffer has slices
+     */
+    void write(TransportLayer transport, boolean mayWait, Progress progress) throws IOException, InterruptedException {
         bytes.flip();
         int end = bytes.limit();
         for (int i = 0; i < splices.size(); i++) {
             Splice splice = splices.get(i);
             bytes.limit(splice.position());
-            writeFully(transport, bytes, progress);
+            writeFully(transport, bytes, true, progress);
             bytes.limit(end);
             transfer(splice.records(), transport, progress);
             splice.records().close();
         }
         splices.clear();
-        writeFully(transport, bytes, progress);
+        writeFully(transport, bytes, mayWait, progress);
         bytes.clear();
     }
 
@@ -175,20 +180,12 @@ final class ResponseBuffer {
         void moved();
     }
 
-    private static void writeFully(TransportLayer transport, ByteBuffer source, Progress progress)
+    private static void writeFully(TransportLayer transport, ByteBuffer source, boolean mayWait, Progress progress)
             throws IOException, InterruptedException {
-        if (source.isDirect()) {
-            transport.write(source);
-            while (source.hasRemaining()) {
-                progress.moved();
-                transport.write(source);
-            }
-            return;
-        }
         int end = source.limit();
         while (source.position() < end) {
-            source.limit(Math.min(end, source.position() + COPY_STEP));
-            transport.write(source);
+            source.limit(source.isDirect() ? end : Math.min(end, source.position() + COPY_STEP));
+            transport.write(source, mayWait);
             progress.moved();
         }
         source.limit(end);
@@ -217,7 +214,7 @@ final class ResponseBuffer {
             ByteBuffer target = step.bytes;
             copy(slice, from, count, target);
             target.flip();
-            writeFully(transport, target, progress);
+            writeFully(transport, target, true, progress);
             return count;
         } finally {
             step.discard();

@@ -4,252 +4,113 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.Clock;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the responses of one connection in the order of its requests.
+ * Sends the responses of one connection in the order of its requests. Thread-safe.
  *
- * <p>Threads: as long as every response is ready immediately, the connection's own thread encodes them and writes
- * several at a time. If a response is not ready, it and all later ones go into a queue that a second virtual thread
- * processes, while the connection's thread continues to read. Once the queue is empty and everything is written, the
- * reader writes again. {@code pending} controls the handover: only the reader increments it, and only the writer decrements
- * it, after its write.
+ * <p>One thread at a time is the <em>sender</em>: it writes all responses that are ready at the head of the queue. Only the
+ * connection's own thread may wait for the client. Any other thread, such as an event loop or a coordinator, writes
+ * only what is small and what the socket accepts at once, and leaves the rest to a new virtual thread. So a client that
+ * stops reading delays nobody else.
  */
 final class ResponseWriter {
-    private static final int BURST_BYTES = 4 << 10;
+    /** Ready responses share a write up to about this size. */
+    private static final int GROUP_BYTES = 4 << 10;
 
+    /** The largest write of a thread that must not wait. */
+    private static final int MAX_DIRECT_BYTES = 16 << 10;
+
+    private final ClientSocket socket;
     private final TransportLayer transport;
     private final ChunkPool pool;
-    private final KafkaLimits limits;
+    private final int maxOutstanding;
     private final Clock clock;
     private final Failure failure;
     private final ResponseBuffer.Progress progress;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final Condition sent = lock.newCondition();
 
     @GuardedBy("lock")
     private final ArrayDeque<QueuedResponse> queue = new ArrayDeque<>();
 
     @GuardedBy("lock")
-    private boolean closed;
+    private boolean hasSender;
 
     @GuardedBy("lock")
-    private @Nullable Thread writer;
+    private boolean closed;
 
-    private final AtomicInteger pending = new AtomicInteger();
     private volatile long pendingSinceNanos = FrameReader.NEVER;
     private volatile long writingSinceNanos = FrameReader.NEVER;
 
-    /** Responses that the reader has encoded but not written yet, or null. */
-    private @Nullable ResponseBuffer burst;
-
-    /** Called by the writer when the connection has failed. */
+    /** Called when a thread other than the connection's own could not send. */
     @FunctionalInterface
     interface Failure {
         void failed(Exception cause);
     }
 
-    /** A queued response. */
-    record QueuedResponse(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
+    private record QueuedResponse(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
 
-    ResponseWriter(TransportLayer transport, ChunkPool pool, KafkaLimits limits, Clock clock, Failure failure) {
+    ResponseWriter(ClientSocket socket, TransportLayer transport, ListenerContext shared, Failure failure) {
+        this.socket = socket;
         this.transport = transport;
-        this.pool = pool;
-        this.limits = limits;
-        this.clock = clock;
+        this.pool = shared.memory().responses();
+        this.maxOutstanding = shared.limits().maxOutstanding();
+        this.clock = shared.clock();
         this.failure = failure;
         this.progress = () -> writingSinceNanos = clock.nanos();
     }
 
-    /**
-     * Start of the wait for the oldest queued response; {@link FrameReader#NEVER} if there is none. Callable from any
-     * thread.
-     */
+    /** Start of the wait for the oldest queued response; {@link FrameReader#NEVER} if there is none. */
     long pendingSinceNanos() {
         return pendingSinceNanos;
     }
 
-    /**
-     * Time of the last progress of the current write; {@link FrameReader#NEVER} if there is none. Callable from any
-     * thread.
-     */
+    /** Time of the last progress of the current write; {@link FrameReader#NEVER} if there is none. */
     long writingSinceNanos() {
         return writingSinceNanos;
     }
 
     /**
-     * Accepts the response to the next request, in order. Releases the exchange when it is complete. Call only on the
-     * reader.
+     * Accepts the response to the next request, and releases the exchange in the end. A response that is ready stays queued
+     * until the reader flushes; any other is sent when it completes. Call only on the reader.
      */
-    void submit(PendingResponse exchange, HandlerReply reply) throws IOException, InterruptedException {
-        HandlerReply ready = reply;
-        if (reply instanceof HandlerReply.Later(CompletableFuture<HandlerReply> future)) {
-            if (!future.isDone() || pending.get() > 0) {
-                enqueue(new QueuedResponse(exchange, future));
-                return;
-            }
-            ready = future.resultNow();
-        }
-        if (pending.get() > 0) {
-            enqueue(new QueuedResponse(exchange, CompletableFuture.completedFuture(ready)));
-            return;
-        }
-        ResponseBuffer into = burst;
-        burst = null;
-        burst = put(into, exchange, ready);
-    }
-
-    private void enqueue(QueuedResponse response) throws IOException, InterruptedException {
-        boolean queued = false;
-        try {
-            flush();
-            queued = append(response);
-        } finally {
-            if (!queued) {
-                abandon(response);
-            }
-        }
-    }
-
-    /** Returns false if the writer is closed. */
-    private boolean append(QueuedResponse response) throws InterruptedException {
+    void submit(PendingResponse exchange, HandlerReply reply) throws IOException {
+        QueuedResponse response = new QueuedResponse(
+                exchange,
+                reply instanceof HandlerReply.Later(CompletableFuture<HandlerReply> future)
+                        ? future
+                        : CompletableFuture.completedFuture(reply));
         lock.lock();
         try {
-            while (pending.get() >= limits.maxOutstanding() && !closed) {
-                changed.await();
-            }
             if (closed) {
-                return false;
+                abandon(response);
+                return;
             }
             if (queue.isEmpty()) {
                 pendingSinceNanos = clock.nanos();
             }
             queue.addLast(response);
-            addPending(1);
-            changed.signalAll();
-            if (writer == null) {
-                writer = Thread.ofVirtual().name("kafka-writer").start(this::serveQueue);
-            }
-            return true;
         } finally {
             lock.unlock();
         }
-    }
-
-    /** Writes the responses that the reader has encoded. Call only on the reader. */
-    void flush() throws IOException, InterruptedException {
-        ResponseBuffer current = burst;
-        if (current != null) {
-            burst = null;
-            writeAndDiscard(current);
+        if (!response.reply().isDone()) {
+            socket.joinAnyLoop();
+            var _ = response.reply().whenComplete((_, _) -> flushWithoutWaiting());
         }
     }
 
-    /**
-     * Waits until all pending responses are written. If this takes too long, the reaper closes the connection. Call
-     * only on the reader.
-     */
-    void awaitDrained() throws IOException, InterruptedException {
-        flush();
+    /** Whether the connection may take another request. */
+    boolean hasCapacity() {
         lock.lock();
         try {
-            while (pending.get() > 0 && !closed) {
-                changed.await();
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void writeAndDiscard(ResponseBuffer buffer) throws IOException, InterruptedException {
-        try {
-            write(buffer);
-        } finally {
-            buffer.discard();
-        }
-    }
-
-    private void write(ResponseBuffer buffer) throws IOException, InterruptedException {
-        writingSinceNanos = clock.nanos();
-        try {
-            buffer.write(transport, progress);
-        } finally {
-            writingSinceNanos = FrameReader.NEVER;
-        }
-    }
-
-    /**
-     * Appends the response to the buffer, which is written first if it is full. Returns the buffer to use next. If this
-     * method throws, the given buffer was discarded.
-     */
-    private @Nullable ResponseBuffer put(@Nullable ResponseBuffer into, PendingResponse exchange, HandlerReply reply)
-            throws IOException, InterruptedException {
-        ResponseBuffer current = into;
-        boolean done = false;
-        try {
-            ResponseBuffer.Sized sized = exchange.size(reply);
-            if (sized != null) {
-                if (current != null && !current.hasCapacityFor(sized)) {
-                    ResponseBuffer full = current;
-                    current = null;
-                    writeAndDiscard(full);
-                }
-                if (current == null) {
-                    current = ResponseBuffer.allocate(pool, Math.max(BURST_BYTES, sized.inlineBytes()));
-                }
-                current.append(sized);
-            }
-            done = true;
-            exchange.finish();
-            return current;
-        } finally {
-            if (!done) {
-                exchange.abandon(reply);
-                if (current != null) {
-                    current.discard();
-                }
-            }
-        }
-    }
-
-    private void serveQueue() {
-        ResponseBuffer buffer = null;
-        try {
-            for (QueuedResponse head = awaitHead(); head != null; head = awaitHead()) {
-                head.reply().get();
-                int taken = 0;
-                for (QueuedResponse next = pollReady(); next != null; next = pollReady()) {
-                    ResponseBuffer into = buffer;
-                    buffer = null;
-                    buffer = put(into, next.exchange(), next.reply().resultNow());
-                    taken++;
-                }
-                if (buffer != null) {
-                    ResponseBuffer full = buffer;
-                    buffer = null;
-                    writeAndDiscard(full);
-                }
-                written(taken);
-            }
-        } catch (IOException | InterruptedException | ExecutionException | RuntimeException e) {
-            failure.failed(e);
-        }
-    }
-
-    /** Waits for a queued response; null if the writer is closed. */
-    private @Nullable QueuedResponse awaitHead() throws InterruptedException {
-        lock.lock();
-        try {
-            while (queue.isEmpty() && !closed) {
-                changed.await();
-            }
-            return closed ? null : queue.peekFirst();
+            return queue.size() <= maxOutstanding;
         } finally {
             lock.unlock();
         }
@@ -257,9 +118,6 @@ final class ResponseWriter {
 
     /** Whether a queued response is not ready yet. */
     boolean isWaiting() {
-        if (pending.get() == 0) {
-            return false;
-        }
         lock.lock();
         try {
             for (QueuedResponse response : queue) {
@@ -273,36 +131,189 @@ final class ResponseWriter {
         }
     }
 
-    private @Nullable QueuedResponse pollReady() {
+    /** Waits until {@link #hasCapacity}. Call only on the connection's thread. */
+    void awaitCapacity() throws IOException, InterruptedException {
+        if (hasCapacity()) {
+            return;
+        }
+        flush();
         lock.lock();
         try {
-            QueuedResponse head = queue.peekFirst();
-            return head != null && head.reply().isDone() ? queue.pollFirst() : null;
+            while (queue.size() > maxOutstanding) {
+                sent.await();
+            }
         } finally {
             lock.unlock();
         }
     }
 
-    private void written(int responses) {
+    /**
+     * Waits until all responses are written. If this takes too long, the reaper closes the connection. Call only on the
+     * connection's thread.
+     */
+    void awaitDrained() throws IOException, InterruptedException {
+        flush();
         lock.lock();
         try {
-            pendingSinceNanos = queue.isEmpty() ? FrameReader.NEVER : clock.nanos();
-            addPending(-responses);
-            changed.signalAll();
+            while (hasSender || !queue.isEmpty()) {
+                sent.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sends the responses that are ready, unless another thread does. Call only on the connection's thread. */
+    void flush() throws IOException, InterruptedException {
+        if (becomeSender()) {
+            send(null, true);
+        }
+    }
+
+    /** Like {@link #flush}, for any thread once the socket has joined a loop. */
+    void flushWithoutWaiting() {
+        socket.runWrite(() -> {
+            if (becomeSender()) {
+                sendOrFail(null, false);
+            }
+        });
+    }
+
+    private boolean becomeSender() {
+        lock.lock();
+        try {
+            if (hasSender || !isHeadReady()) {
+                return false;
+            }
+            hasSender = true;
+            return true;
         } finally {
             lock.unlock();
         }
     }
 
     @GuardedBy("lock")
-    private void addPending(int responses) {
-        pending.addAndGet(responses);
+    private boolean isHeadReady() {
+        QueuedResponse head = queue.peekFirst();
+        return head != null && head.reply().isDone();
     }
 
-    /**
-     * Ends all waits. Responses that are still pending are released when they complete. Callable from any thread,
-     * repeatedly.
-     */
+    private void sendOrFail(@Nullable ResponseBuffer encoded, boolean mayWait) {
+        try {
+            send(encoded, mayWait);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            failure.failed(e);
+        }
+    }
+
+    /** The work of the sender. After a failure, nothing more is sent, since the client would get a response out of order. */
+    private void send(@Nullable ResponseBuffer encoded, boolean mayWait) throws IOException, InterruptedException {
+        boolean succeeded = false;
+        try {
+            ResponseBuffer next = encoded;
+            do {
+                ResponseBuffer buffer = next != null ? next : encodeReady(mayWait);
+                next = null;
+                if (!mayWait && (buffer == null || !buffer.isInlineUpTo(MAX_DIRECT_BYTES))) {
+                    handOver(buffer);
+                    break;
+                }
+                write(buffer, mayWait);
+                if (socket.hasUnsent()) {
+                    handOver(null);
+                    break;
+                }
+            } while (staysSender());
+            succeeded = true;
+        } finally {
+            if (!succeeded) {
+                abort();
+                var _ = staysSender();
+            }
+        }
+    }
+
+    private void handOver(@Nullable ResponseBuffer encoded) {
+        Thread.ofVirtual().name("kafka-writer").start(() -> sendOrFail(encoded, true));
+    }
+
+    private void write(@Nullable ResponseBuffer buffer, boolean mayWait) throws IOException, InterruptedException {
+        writingSinceNanos = clock.nanos();
+        try {
+            if (mayWait) {
+                socket.sendUnsent();
+            }
+            if (buffer != null) {
+                buffer.write(transport, mayWait, progress);
+            }
+        } finally {
+            writingSinceNanos = FrameReader.NEVER;
+            if (buffer != null) {
+                buffer.discard();
+            }
+        }
+    }
+
+    /** Returns true if another response has become ready; otherwise the caller is no longer the sender. */
+    private boolean staysSender() {
+        lock.lock();
+        try {
+            pendingSinceNanos = queue.isEmpty() ? FrameReader.NEVER : clock.nanos();
+            hasSender = isHeadReady();
+            sent.signalAll();
+            return hasSender;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Takes responses from the head of the queue and encodes them. Returns null if it could take none. */
+    private @Nullable ResponseBuffer encodeReady(boolean mayWait) throws InterruptedException {
+        List<QueuedResponse> taken = new ArrayList<>(2);
+        ResponseBuffer buffer = null;
+        int finished = 0;
+        try {
+            List<ResponseBuffer.@Nullable Sized> sized = new ArrayList<>(2);
+            int bytes = 0;
+            for (QueuedResponse next; bytes < GROUP_BYTES && (next = pollReady(mayWait)) != null; ) {
+                taken.add(next);
+                ResponseBuffer.Sized response =
+                        next.exchange().size(next.reply().join());
+                sized.add(response);
+                bytes += response == null ? 0 : response.inlineBytes();
+            }
+            buffer = taken.isEmpty() ? null : ResponseBuffer.allocate(pool, bytes);
+            for (; buffer != null && finished < taken.size(); finished++) {
+                ResponseBuffer.Sized response = sized.get(finished);
+                if (response != null) {
+                    buffer.append(response);
+                }
+                taken.get(finished).exchange().finish();
+            }
+            return buffer;
+        } finally {
+            if (finished < taken.size()) {
+                taken.subList(finished, taken.size()).forEach(ResponseWriter::abandon);
+                if (buffer != null) {
+                    buffer.discard();
+                }
+            }
+        }
+    }
+
+    /** A thread that must not wait takes no response with records, since encoding it may read from the disk. */
+    private @Nullable QueuedResponse pollReady(boolean mayWait) {
+        lock.lock();
+        try {
+            return isHeadReady() && (mayWait || !(queue.getFirst().reply().join() instanceof HandlerReply.WithSlices))
+                    ? queue.removeFirst()
+                    : null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Drops the queued responses and all later ones. Callable repeatedly. */
     void abort() {
         lock.lock();
         try {
@@ -310,10 +321,7 @@ final class ResponseWriter {
             for (QueuedResponse response = queue.pollFirst(); response != null; response = queue.pollFirst()) {
                 abandon(response);
             }
-            if (writer != null) {
-                writer.interrupt();
-            }
-            changed.signalAll();
+            sent.signalAll();
         } finally {
             lock.unlock();
         }
@@ -323,14 +331,5 @@ final class ResponseWriter {
     private static void abandon(QueuedResponse response) {
         var _ = response.reply()
                 .whenComplete((reply, bug) -> response.exchange().abandon(reply));
-    }
-
-    /** Releases the responses that the reader has encoded but not written. Call only on the reader, at the end. */
-    void discardBufferedResponses() {
-        ResponseBuffer current = burst;
-        burst = null;
-        if (current != null) {
-            current.discard();
-        }
     }
 }

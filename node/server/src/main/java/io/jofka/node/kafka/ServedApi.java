@@ -9,7 +9,6 @@ import org.apache.kafka.common.protocol.Readable;
  * A supported API: how its requests are decoded and which handler answers them. Supports all stable versions of the
  * codec.
  *
- * @param mayWait whether the handler can block its thread for long, so that earlier responses must be sent first
  * @param notes special behavior, for the documentation
  */
 public record ServedApi<T extends ApiMessage>(
@@ -17,7 +16,6 @@ public record ServedApi<T extends ApiMessage>(
         ApiRights rights,
         Decoder<T> decoder,
         Handler<T> handler,
-        boolean mayWait,
         String notes,
         Optional<KafkaFeature> feature) {
     /** A feature of Kafka, such as streams.version, that is announced when all nodes support a metadata level. */
@@ -33,20 +31,20 @@ public record ServedApi<T extends ApiMessage>(
     @FunctionalInterface
     public interface Handler<T> {
         HandlerReply handle(T request, RequestContext call);
-    }
 
-    public ServedApi(
-            ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, boolean mayWait, String notes) {
-        this(key, rights, decoder, handler, mayWait, notes, Optional.empty());
+        /** Whether an event loop may handle the request: that takes little time, and waits at most for a write to a log. */
+        default boolean isQuick(T request, RequestContext call) {
+            return false;
+        }
     }
 
     public ServedApi(ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, String notes) {
-        this(key, rights, decoder, handler, false, notes);
+        this(key, rights, decoder, handler, notes, Optional.empty());
     }
 
     /** The same API, announced only together with a feature. */
     public ServedApi<T> partOf(KafkaFeature needed) {
-        return new ServedApi<>(key, rights, decoder, handler, mayWait, notes, Optional.of(needed));
+        return new ServedApi<>(key, rights, decoder, handler, notes, Optional.of(needed));
     }
 
     public short oldestVersion() {
@@ -73,14 +71,18 @@ public record ServedApi<T extends ApiMessage>(
         return supports(version) ? version : 0;
     }
 
-    Decoded decode(Readable in, short version) {
-        T body = decoder.read(in, version);
-        return call -> handler.handle(body, call);
+    Decoded<T> decode(Readable in, short version) {
+        return new Decoded<>(handler, decoder.read(in, version));
     }
 
     /** A decoded request that is ready to be answered. */
-    @FunctionalInterface
-    interface Decoded {
-        HandlerReply response(RequestContext call);
+    record Decoded<T>(Handler<T> handler, T body) {
+        HandlerReply response(RequestContext call) {
+            return handler.handle(body, call);
+        }
+
+        boolean isQuick(RequestContext call) {
+            return handler.isQuick(body, call);
+        }
     }
 }

@@ -5,7 +5,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.Queue;
@@ -40,7 +39,7 @@ final class TlsLayer implements TransportLayer {
     private static final Queue<ByteBuffer> RECORDS =
             new ArrayBlockingQueue<>(Runtime.getRuntime().availableProcessors());
 
-    private final SocketChannel channel;
+    private final ClientSocket socket;
     private final SSLEngine engine;
     private final Semaphore handshakes;
     private final ChunkPool pool;
@@ -51,14 +50,17 @@ final class TlsLayer implements TransportLayer {
     /** What is left of a decrypted record that did not fit into the caller's buffer. */
     private ByteBuffer rest = NOTHING;
 
+    /** Whether the last read ended because no whole record was left. */
+    private boolean needsBytes;
+
     /** @param handshakes one permit for each handshake that may compute at a time */
-    TlsLayer(SocketChannel channel, SSLEngine engine, Semaphore handshakes, ChunkPool pool) {
-        this(channel, engine, handshakes, pool, NOTHING);
+    TlsLayer(ClientSocket socket, SSLEngine engine, Semaphore handshakes, ChunkPool pool) {
+        this(socket, engine, handshakes, pool, NOTHING);
     }
 
     /** @param first bytes of the client that were already read */
-    TlsLayer(SocketChannel channel, SSLEngine engine, Semaphore handshakes, ChunkPool pool, ByteBuffer first) {
-        this.channel = channel;
+    TlsLayer(ClientSocket socket, SSLEngine engine, Semaphore handshakes, ChunkPool pool, ByteBuffer first) {
+        this.socket = socket;
         this.engine = engine;
         this.handshakes = handshakes;
         this.pool = pool;
@@ -100,7 +102,7 @@ final class TlsLayer implements TransportLayer {
         while (true) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> runDelegatedTasks();
-                case NEED_WRAP -> write(NOTHING.duplicate());
+                case NEED_WRAP -> write(NOTHING.duplicate(), true);
                 case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
                     if (engine.unwrap(received, NOTHING.duplicate()).getStatus() == Status.BUFFER_UNDERFLOW) {
                         requireBytes();
@@ -136,7 +138,7 @@ final class TlsLayer implements TransportLayer {
     private void sendAlert() throws InterruptedException {
         try {
             if (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-                write(NOTHING.duplicate());
+                write(NOTHING.duplicate(), true);
             }
         } catch (IOException clientIsGone) {
             // the failure of the handshake is what counts
@@ -144,19 +146,19 @@ final class TlsLayer implements TransportLayer {
     }
 
     private void requireBytes() throws IOException {
-        if (!receive()) {
+        if (receive() < 0) {
             throw new EOFException("closed during the TLS handshake");
         }
     }
 
-    /** Waits for more encrypted bytes. Returns false if the client has closed its side. */
-    private boolean receive() throws IOException {
+    /** Reads more encrypted bytes; see {@link ClientSocket#read}. */
+    private int receive() throws IOException {
         int size = bufferSize();
         received = size == received.capacity()
                 ? received.compact()
                 : ByteBuffer.allocate(size).put(received);
         try {
-            return channel.read(received) >= 0;
+            return socket.read(received);
         } finally {
             received.flip();
         }
@@ -176,6 +178,7 @@ final class TlsLayer implements TransportLayer {
     public int read(ByteBuffer target) throws IOException {
         int start = target.position();
         int empty = 0;
+        needsBytes = false;
         while (!rest.hasRemaining()) {
             SSLEngineResult result = decrypt(target);
             boolean any = target.position() > start;
@@ -192,11 +195,10 @@ final class TlsLayer implements TransportLayer {
                     }
                 }
                 case BUFFER_UNDERFLOW -> {
-                    if (any) {
-                        return target.position() - start;
-                    }
-                    if (!receive()) {
-                        return -1;
+                    int count = any ? 0 : receive();
+                    if (count <= 0) {
+                        needsBytes = true;
+                        return any ? target.position() - start : count;
                     }
                 }
                 case BUFFER_OVERFLOW -> {
@@ -208,6 +210,11 @@ final class TlsLayer implements TransportLayer {
             }
         }
         return takeRest(target);
+    }
+
+    @Override
+    public boolean hasBufferedInput() {
+        return !needsBytes;
     }
 
     private SSLEngineResult decrypt(ByteBuffer target) throws IOException {
@@ -231,7 +238,7 @@ final class TlsLayer implements TransportLayer {
 
     /** Also writes pending handshake messages and alerts. */
     @Override
-    public void write(ByteBuffer source) throws IOException, InterruptedException {
+    public void write(ByteBuffer source, boolean mayWait) throws IOException, InterruptedException {
         int size = source.remaining() <= SMALL_WRITE
                 ? engine.getSession().getPacketBufferSize() + SMALL_WRITE
                 : LARGE_WRITE;
@@ -242,7 +249,7 @@ final class TlsLayer implements TransportLayer {
             SSLEngineResult result = encrypt(source, sealed);
             sealed.flip();
             while (sealed.hasRemaining()) {
-                channel.write(sealed);
+                socket.write(sealed, mayWait);
             }
             if (result.getStatus() == Status.CLOSED && source.hasRemaining()) {
                 throw new ClosedChannelException();
@@ -281,7 +288,7 @@ final class TlsLayer implements TransportLayer {
     public void end() throws IOException, InterruptedException {
         engine.closeOutbound();
         if (!engine.isOutboundDone()) {
-            write(NOTHING.duplicate());
+            write(NOTHING.duplicate(), true);
         }
     }
 }

@@ -7,11 +7,11 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * Carries the bytes of a connection: plain, or encrypted. All methods block. One thread may read while another writes;
- * {@link #open} and {@link #end} need exclusive access. Closing the channel ends every call.
+ * Carries the bytes of a connection: plain, or encrypted. One thread may read while another writes; {@link #open} and
+ * {@link #end} need exclusive access. Closing the socket ends every call.
  */
 interface TransportLayer {
-    /** Call once, before anything is read or written. */
+    /** Call once, before anything is read or written, and while the socket still blocks. */
     void open() throws IOException, InterruptedException;
 
     /** Whether the connection is encrypted; only after {@link #open}. */
@@ -22,11 +22,16 @@ interface TransportLayer {
         return Optional.empty();
     }
 
-    /** Reads at least one byte; returns -1 once the client has closed its side. */
+    /** See {@link ClientSocket#read}. */
     int read(ByteBuffer target) throws IOException;
 
-    /** Writes at least one byte. */
-    void write(ByteBuffer source) throws IOException, InterruptedException;
+    /** Whether the last read may have left bytes that have already been taken from the socket. */
+    default boolean hasBufferedInput() {
+        return false;
+    }
+
+    /** Takes at least one byte; see {@link ClientSocket#write}. */
+    void write(ByteBuffer source, boolean mayWait) throws IOException, InterruptedException;
 
     /**
      * Sends part of a slice straight from its file. Returns the number of bytes sent; 0 if the caller must copy the next

@@ -41,6 +41,12 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
     /** While set, produces are answered only when the test completes them, in any order it likes. */
     volatile boolean holdProduces;
 
+    /** Whether an event loop may produce. */
+    volatile boolean quick = true;
+
+    /** The thread of the latest produce. */
+    volatile String producingThread = "";
+
     /** Those that are not to be sent on to leaders. */
     final AtomicInteger fetchesOfReplicas = new AtomicInteger();
 
@@ -81,6 +87,7 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
     @Override
     public CompletableFuture<ProduceOutcome> produce(
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
+        producingThread = Thread.currentThread().getName();
         if (batches.remaining() < 61) {
             return CompletableFuture.completedFuture(
                     new ProduceOutcome.Rejected(Fault.CORRUPT_BATCH, "shorter than a batch header"));
@@ -114,6 +121,11 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
         CompletableFuture<ProduceOutcome> later = new CompletableFuture<>();
         held.add(() -> later.complete(outcome));
         return later;
+    }
+
+    @Override
+    public boolean isQuick(TopicPartition partition, ByteBuffer batches) {
+        return quick;
     }
 
     @Override

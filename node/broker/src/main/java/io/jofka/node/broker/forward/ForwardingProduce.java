@@ -94,6 +94,11 @@ final class ForwardingProduce implements ProduceService {
     }
 
     @Override
+    public boolean isQuick(TopicPartition partition, ByteBuffer batches) {
+        return local.isQuick(partition, batches);
+    }
+
+    @Override
     public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return leaders.isSelf(leaders.of(partition))
                 ? local.whenQueueDrained(partition)

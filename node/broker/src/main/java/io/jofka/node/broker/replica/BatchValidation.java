@@ -55,6 +55,11 @@ record BatchValidation(InflationLimits limits, DecompressionMemory memory) {
                         .checkOrRebuild(batches, options, settings, nowMs, content));
     }
 
+    /** Whether the validation may decompress or compress the batches. */
+    static boolean needsCodec(ByteBuffer batches, PartitionSettings settings) {
+        return settings.compression().isPresent() || hasCompressedBatch(batches);
+    }
+
     /** The bytes are not validated yet. */
     private static boolean hasCompressedBatch(ByteBuffer batches) {
         for (long at = batches.position(); at <= batches.limit() - BatchFields.HEADER_SIZE; ) {

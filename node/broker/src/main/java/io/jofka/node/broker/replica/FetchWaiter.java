@@ -1,5 +1,6 @@
 package io.jofka.node.broker.replica;
 
+import io.jofka.node.common.DeferredWork;
 import io.jofka.node.common.Timeouts;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
@@ -7,12 +8,26 @@ import java.util.concurrent.locks.LockSupport;
 /** A thread that waits until any of several partitions changes. Single use; woken at most once. */
 final class FetchWaiter {
     private final Thread thread = Thread.currentThread();
+    private final boolean awaitsCommits;
     private volatile boolean woken;
+
+    FetchWaiter() {
+        this(true);
+    }
+
+    /** @param awaitsCommits false for a follower that has no use for a new high watermark without new records */
+    FetchWaiter(boolean awaitsCommits) {
+        this.awaitsCommits = awaitsCommits;
+    }
+
+    boolean awaitsCommits() {
+        return awaitsCommits;
+    }
 
     void wake() {
         if (!woken) {
             woken = true;
-            LockSupport.unpark(thread);
+            DeferredWork.submit(() -> LockSupport.unpark(thread));
         }
     }
 

@@ -1,7 +1,10 @@
 package io.jofka.node.broker.replica;
 
+import io.jofka.node.broker.PartitionOffsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The fetches that wait for one partition. Thread-safe; allocates no set while none waits. */
 final class FetchWaiters {
@@ -25,13 +28,25 @@ final class FetchWaiters {
 
     /** Wakes and removes all waiters. */
     void wakeAll() {
+        wake(_ -> true);
+    }
+
+    /** Wakes and removes the waiters that the change concerns. */
+    void offsetsChanged(PartitionOffsets before, PartitionOffsets after) {
+        boolean onlyCommitted = after.logEndOffset() == before.logEndOffset()
+                && after.logStartOffset() == before.logStartOffset()
+                && after.leaderEpoch() == before.leaderEpoch();
+        wake(waiter -> !onlyCommitted || waiter.awaitsCommits());
+    }
+
+    private void wake(Predicate<FetchWaiter> concerned) {
         if (waiting.isEmpty()) {
             return;
         }
-        Set<FetchWaiter> woken;
+        List<FetchWaiter> woken;
         synchronized (this) {
-            woken = waiting;
-            waiting = Set.of();
+            woken = waiting.stream().filter(concerned).toList();
+            woken.forEach(this::remove);
         }
         woken.forEach(FetchWaiter::wake);
     }

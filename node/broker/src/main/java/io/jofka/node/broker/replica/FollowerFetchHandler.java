@@ -10,6 +10,7 @@ import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.DeferredWork;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
@@ -104,7 +105,7 @@ final class FollowerFetchHandler {
             return rejection(request.getPositionsCount());
         }
         context.updateDiskSpace(from, request.getHasRoom());
-        acknowledge(from, incarnation, request);
+        DeferredWork.collect(() -> acknowledge(from, incarnation, request));
         linger(from, request);
         return waitForRecords(from, request);
     }
@@ -219,7 +220,7 @@ final class FollowerFetchHandler {
         long deadlineNanos = clock.nanos() + Math.clamp(request.getMaxWaitMs(), 0, MAX_WAIT_MS) * NANOS_PER_MS;
         while (true) {
             List<LeaderReplica> registered = new ArrayList<>();
-            FetchWaiter waiter = new FetchWaiter();
+            FetchWaiter waiter = new FetchWaiter(!rack(from).isEmpty());
             ReplicaFetchResponse.Builder response = ReplicaFetchResponse.newBuilder();
             Read read;
             try {

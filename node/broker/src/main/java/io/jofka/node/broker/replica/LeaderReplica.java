@@ -10,6 +10,7 @@ import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.DeferredWork;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.RemoteCommits;
@@ -291,8 +292,8 @@ public final class LeaderReplica {
             return CompletableFuture.completedFuture(
                     new ProduceOutcome.Rejected(Fault.OVERLOADED, "The queue of this partition is full."));
         }
-        if (!(owner.awaitsOnlyFlush && append.canAwaitFlush(settings))) {
-            commands.work();
+        if (DeferredWork.isCollecting() || !(owner.awaitsOnlyFlush && append.canAwaitFlush(settings))) {
+            DeferredWork.submit(commands::work);
         }
         return append.future;
     }
@@ -453,9 +454,10 @@ public final class LeaderReplica {
 
     /** Called by the owner to make new offsets visible to readers. */
     void publish(PartitionOffsets moved) {
+        PartitionOffsets before = offsets;
         offsets = moved;
         log.integrity().advanceHighWatermark(moved.highWatermark());
-        waiters.wakeAll();
+        waiters.offsetsChanged(before, moved);
     }
 
     /** Called by the owner when the log is closed. */

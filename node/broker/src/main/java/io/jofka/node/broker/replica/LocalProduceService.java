@@ -61,6 +61,13 @@ final class LocalProduceService implements ProduceService {
     }
 
     @Override
+    public boolean isQuick(TopicPartition partition, ByteBuffer batches) {
+        return partitions.find(partition) instanceof PartitionLookup.Found.Here(LeaderReplica leader)
+                && !BatchValidation.needsCodec(batches, leader.settings())
+                && recordChecks.begin(partition, false) == null;
+    }
+
+    @Override
     public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return partitions.find(partition) instanceof PartitionLookup.Found.Here here
                 ? here.leader().whenQueueDrained()

@@ -25,6 +25,11 @@ public record CountedProduce(ProduceService inner, TrafficMeter meter, Clock clo
     }
 
     @Override
+    public boolean isQuick(TopicPartition partition, ByteBuffer batches) {
+        return inner.isQuick(partition, batches);
+    }
+
+    @Override
     public CompletableFuture<?> whenQueueDrained(TopicPartition partition) {
         return inner.whenQueueDrained(partition);
     }

@@ -59,14 +59,12 @@ public final class ShareApis {
                                 read,
                                 ShareFetchRequestData::new,
                                 records::fetch,
-                                true,
                                 "ignores MinBytes and BatchSize"),
                         new ServedApi<ShareAcknowledgeRequestData>(
                                 ApiKeys.SHARE_ACKNOWLEDGE,
                                 read,
                                 ShareAcknowledgeRequestData::new,
                                 records::acknowledge,
-                                true,
                                 "also at a node that no longer leads the partition"),
                         new ServedApi<DescribeShareGroupOffsetsRequestData>(
                                 ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,

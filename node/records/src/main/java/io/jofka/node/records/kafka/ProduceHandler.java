@@ -16,6 +16,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.kafka.handler.RequestedPartitions;
 import io.jofka.node.kafka.handler.TopicAccess;
 import io.jofka.node.kafka.handler.TopicIds;
@@ -39,7 +40,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * Produce: appends the batches of each partition directly from the request's memory. With acks=0, no response is sent,
  * and an error closes the connection, as in Kafka.
  */
-final class ProduceHandler {
+final class ProduceHandler implements ServedApi.Handler<ProduceRequestData> {
     private static final int MAX_TIMEOUT_MS = 60_000;
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
     private static final short FIRST_VERSION_WITH_IDS = 13;
@@ -95,7 +96,30 @@ final class ProduceHandler {
         }
     }
 
-    HandlerReply handle(ProduceRequestData request, RequestContext call) {
+    @Override
+    public boolean isQuick(ProduceRequestData request, RequestContext call) {
+        ClusterImage image = images.current();
+        for (TopicProduceData topic : request.topicData()) {
+            Optional<TopicImage> known = find(image, topic, call);
+            for (PartitionProduceData partition : topic.partitionData()) {
+                TopicPartition target =
+                        RequestedPartitions.find(known, partition.index()).orElse(null);
+                if (target == null || !service.isQuick(target, batches(partition))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static Optional<TopicImage> find(ClusterImage image, TopicProduceData topic, RequestContext call) {
+        return call.version() >= FIRST_VERSION_WITH_IDS
+                ? image.topic(TopicIds.of(topic.topicId()))
+                : image.topic(topic.name());
+    }
+
+    @Override
+    public HandlerReply handle(ProduceRequestData request, RequestContext call) {
         if (request.transactionalId() != null) {
             call.require(ResourceType.TRANSACTIONAL_ID, request.transactionalId());
         }
@@ -106,9 +130,7 @@ final class ProduceHandler {
         int topicIndex = -1;
         for (TopicProduceData topic : request.topicData()) {
             topicIndex++;
-            Optional<TopicImage> known = call.version() >= FIRST_VERSION_WITH_IDS
-                    ? image.topic(TopicIds.of(topic.topicId()))
-                    : image.topic(topic.name());
+            Optional<TopicImage> known = find(image, topic, call);
             boolean permitted = TopicAccess.permits(call, known, topic.name());
             for (PartitionProduceData partition : topic.partitionData()) {
                 CompletableFuture<ProduceOutcome> outcome = permitted

@@ -48,21 +48,19 @@ public final class RecordApis {
                         ApiKeys.PRODUCE,
                         needs(TOPIC, WRITE).and(TRANSACTIONAL_ID, WRITE),
                         ProduceRequestData::new,
-                        produce::handle,
+                        produce,
                         "announced from version 0, as Kafka does, so that old clients compress"),
                 new ServedApi<FetchRequestData>(
                         ApiKeys.FETCH,
                         needs(TOPIC, READ),
                         FetchRequestData::new,
                         fetch::handle,
-                        true,
                         "fetch sessions for 20 or more partitions; no replica fetches; `client.rack` reads from followers"),
                 new ServedApi<ListOffsetsRequestData>(
                         ApiKeys.LIST_OFFSETS,
                         needs(TOPIC, DESCRIBE),
                         ListOffsetsRequestData::new,
                         listOffsets::handle,
-                        true,
                         "waits up to 4 s for the object store, whatever the timeout of the request"),
                 new ServedApi<OffsetForLeaderEpochRequestData>(
                         ApiKeys.OFFSET_FOR_LEADER_EPOCH,

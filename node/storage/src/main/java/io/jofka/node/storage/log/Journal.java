@@ -1,6 +1,7 @@
 package io.jofka.node.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.DeferredWork;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ final class Journal {
         if (done == null) {
             return pool.flushAsync(log);
         }
-        wake();
+        DeferredWork.submit(this::wake);
         return done;
     }
 
@@ -187,6 +188,11 @@ final class Journal {
         }
         context.health().requireOnline();
         boolean written = frame.isEmpty() || store();
+        DeferredWork.collect(() -> complete(written));
+        clear();
+    }
+
+    private void complete(boolean written) {
         for (Request request : framed) {
             if (written && request.log().internals().journal.markJournaled(request.range())) {
                 request.done().complete(request.range().extent().endOffset());
@@ -194,7 +200,6 @@ final class Journal {
                 flushDirectly(request.log(), request.done());
             }
         }
-        clear();
     }
 
     private boolean store() {
