@@ -107,6 +107,11 @@ final class ReplicaFetch {
         return asked.size();
     }
 
+    /** Whether {@link #startFlushes} would start any. */
+    boolean needsFlush() {
+        return asked.stream().anyMatch(one -> one.replica().followerLog().needsFlush());
+    }
+
     /**
      * Starts missing flushes: the records that this request acknowledges must be as durable as the topic promises. They
      * may not be after a kill, or if the leader changed during a flush. Returns empty if no flush is missing; otherwise

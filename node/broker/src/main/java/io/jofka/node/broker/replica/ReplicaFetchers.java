@@ -46,6 +46,8 @@ final class ReplicaFetchers {
     /** Interval at which the quiet thread checks a leader of few partitions, unless partitions are added before. */
     private static final int IDLE_SPLIT_CHECK_MS = 60_000;
 
+    private static final CompletableFuture<byte[]> NOT_SENT = CompletableFuture.completedFuture(new byte[0]);
+
     private final UUID incarnation;
     private final FollowerReplicas followers;
     private final LogStore store;
@@ -160,36 +162,66 @@ final class ReplicaFetchers {
             int waitMs = WAIT_MS;
             CompletableFuture<@Nullable Void> known = CompletableFuture.completedFuture(null);
             List<FollowerReplica> replicas = List.of();
+            Optional<Sent> ahead = Optional.empty();
             for (int turn = 0; !stopped; turn++) {
-                if (known.isDone()) {
+                if (known.isDone() && ahead.isEmpty()) {
                     known = changes;
                     replicas = followedReplicas(false);
                 }
-                ReplicaFetch asked =
-                        ReplicaFetch.with(node, followers, replicas, throttle.available(clock.nanos()), turn);
-                Optional<CompletableFuture<Void>> flushes = asked.startFlushes(store);
-                if (flushes.isPresent()) {
-                    flushes.get().join();
-                } else if (asked.isEmpty()) {
-                    await(known, waitMs(MAX_BACKOFF_MS));
-                } else {
-                    Round round = round(node, asked, waitMs, known);
-                    if (asked.hasAppended()) {
-                        countRequest();
-                    }
-                    waitMs = round == Round.IDLE ? idleWaitMs : WAIT_MS;
-                    if (round == Round.FAILED) {
-                        await(known, pauseMs);
-                        pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs);
+                Sent sent = ahead.orElse(null);
+                ahead = Optional.empty();
+                if (sent == null) {
+                    ReplicaFetch asked = fetchOf(replicas, turn);
+                    if (awaitFlushes(asked)) {
                         continue;
                     }
-                    pauseMs = MIN_BACKOFF_MS;
-                    if (known.isDone()) {
-                        // changes come in bursts, and a round over many partitions is expensive
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(asked.size() / PARTITIONS_IN_MS));
+                    if (asked.isEmpty()) {
+                        await(known, waitMs(MAX_BACKOFF_MS));
+                        continue;
                     }
+                    sent = send(node, asked, waitMs);
+                }
+                Round round = receive(node, sent, known);
+                waitMs = round.outcome() == Outcome.IDLE ? idleWaitMs : WAIT_MS;
+                if (round.outcome() == Outcome.APPENDED) {
+                    countRequest();
+                    ahead = acknowledgeAfter(round.flushed(), replicas, turn + 1, known);
+                }
+                round.flushed().join();
+                if (round.outcome() == Outcome.FAILED) {
+                    await(known, pauseMs);
+                    pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs);
+                    continue;
+                }
+                pauseMs = MIN_BACKOFF_MS;
+                if (known.isDone()) {
+                    // changes come in bursts, and a round over many partitions is expensive
+                    LockSupport.parkNanos(
+                            TimeUnit.MILLISECONDS.toNanos(sent.asked().size() / PARTITIONS_IN_MS));
                 }
             }
+        }
+
+        private ReplicaFetch fetchOf(List<FollowerReplica> replicas, int turn) {
+            return ReplicaFetch.with(node, followers, replicas, throttle.available(clock.nanos()), turn);
+        }
+
+        /**
+         * Lets the thread that completes the flush send the next request, which is the acknowledgement. This thread sleeps until
+         * the response. Returns empty if nothing was sent, because the partitions have changed.
+         */
+        private Optional<Sent> acknowledgeAfter(
+                CompletableFuture<Void> flushed, List<FollowerReplica> replicas, int turn, CompletableFuture<?> known)
+                throws InterruptedException {
+            CompletableFuture<Optional<Sent>> next = flushed.thenApply(_ -> known.isDone() || stopped
+                    ? Optional.empty()
+                    : Optional.of(fetchOf(replicas, turn))
+                            .filter(asked -> !asked.isEmpty() && !asked.needsFlush())
+                            .map(asked -> send(node, asked, WAIT_MS)));
+            CompletableFuture<?> answered =
+                    next.thenCompose(sent -> sent.map(Sent::call).orElse(NOT_SENT));
+            await(CompletableFuture.anyOf(answered, known), WAIT_MS + 2 * TIMEOUT_MS);
+            return next.join();
         }
 
         private void countRequest() {
@@ -230,12 +262,16 @@ final class ReplicaFetchers {
                 }
                 ReplicaFetch asked =
                         ReplicaFetch.with(node, followers, followedReplicas(true), ReplicaThrottle.UNLIMITED, 0);
-                Optional<CompletableFuture<Void>> flushes = asked.startFlushes(store);
-                if (flushes.isPresent()) {
-                    flushes.get().join();
-                } else if (asked.isEmpty()) {
+                if (awaitFlushes(asked)) {
+                    continue;
+                }
+                if (asked.isEmpty()) {
                     await(many ? never : known, many ? QUIET_MS : IDLE_SPLIT_CHECK_MS);
-                } else if (round(node, asked, idleWaitMs, never) == Round.FAILED) {
+                    continue;
+                }
+                Round round = receive(node, send(node, asked, idleWaitMs), never);
+                round.flushed().join();
+                if (round.outcome() == Outcome.FAILED) {
                     await(never, MAX_BACKOFF_MS);
                 }
                 if (asked.hasAppended()) {
@@ -251,9 +287,20 @@ final class ReplicaFetchers {
         }
     }
 
-    private enum Round {
+    /** A request whose response the leader may hold back for {@code waitMs}. */
+    private record Sent(ReplicaFetch asked, CompletableFuture<byte[]> call, int waitMs) {}
+
+    /** @param flushed see {@link ReplicaFetch.Result} */
+    private record Round(Outcome outcome, CompletableFuture<Void> flushed) {
+        Round(Outcome outcome) {
+            this(outcome, CompletableFuture.completedFuture(null));
+        }
+    }
+
+    private enum Outcome {
         /** A pause should follow. */
         FAILED,
+        APPENDED,
         CHANGED,
         /** No partition has new records, and all followers know the high watermark. */
         IDLE
@@ -275,27 +322,40 @@ final class ReplicaFetchers {
         return waitMs == 0 ? otherwiseMs : Math.clamp(waitMs, 1, MAX_BACKOFF_MS);
     }
 
-    /** Sends one request, for whose answer the leader may wait so long. */
-    private Round round(int leader, ReplicaFetch asked, int longestMs, CompletableFuture<?> changed)
-            throws InterruptedException {
+    /** Returns true if the request must be created again, because it would have acknowledged records that were not flushed. */
+    private boolean awaitFlushes(ReplicaFetch asked) {
+        Optional<CompletableFuture<Void>> flushes = asked.startFlushes(store);
+        flushes.ifPresent(CompletableFuture::join);
+        return flushes.isPresent();
+    }
+
+    /** Does not wait. */
+    private Sent send(int leader, ReplicaFetch asked, int longestMs) {
         int waitMs = waitMs(longestMs);
         byte[] request = asked.request(incarnation, waitMs, store.hasFreeSpace());
-        CompletableFuture<byte[]> call = net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS);
-        await(CompletableFuture.anyOf(call, changed), waitMs + 2 * TIMEOUT_MS);
-        if (!call.isDone()) {
-            return Round.CHANGED;
+        return new Sent(asked, net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS), waitMs);
+    }
+
+    /** Waits for the response and applies it, unless the partitions change first. */
+    private Round receive(int leader, Sent sent, CompletableFuture<?> changed) throws InterruptedException {
+        if (!sent.call().isDone()) {
+            await(CompletableFuture.anyOf(sent.call(), changed), sent.waitMs() + 2 * TIMEOUT_MS);
+        }
+        if (!sent.call().isDone()) {
+            return new Round(Outcome.CHANGED);
         }
         try {
-            ReplicaFetch.Result taken = asked.applyResponse(call.join(), store);
+            ReplicaFetch.Result taken = sent.asked().applyResponse(sent.call().join(), store);
             throttle.consume(taken.arrivedBytes(), clock.nanos());
-            taken.flushed().join();
-            return !taken.succeeded() ? Round.FAILED : taken.idle() ? Round.IDLE : Round.CHANGED;
+            Outcome progress = sent.asked().hasAppended() ? Outcome.APPENDED : Outcome.CHANGED;
+            return new Round(
+                    !taken.succeeded() ? Outcome.FAILED : taken.idle() ? Outcome.IDLE : progress, taken.flushed());
         } catch (CompletionException e) {
             LOG.log(System.Logger.Level.DEBUG, "fetching from node {0} failed: {1}", leader, e.getMessage());
-            return Round.FAILED;
+            return new Round(Outcome.FAILED);
         } catch (InvalidProtocolBufferException e) {
             LOG.log(System.Logger.Level.WARNING, "node " + leader + " sent an unreadable response", e);
-            return Round.FAILED;
+            return new Round(Outcome.FAILED);
         }
     }
 }

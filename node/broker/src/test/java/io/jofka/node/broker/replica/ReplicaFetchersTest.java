@@ -3,6 +3,7 @@ package io.jofka.node.broker.replica;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -16,6 +17,8 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.sim.SimulatedClock;
+import io.jofka.node.storage.Log;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +48,27 @@ final class ReplicaFetchersTest {
     private final LogStore store = new DirectoryStore(kit.directory);
     private final FollowerReplicas followers = TestFollowers.of(store, clock, Runnable::run, bugs);
     private final ReplicaFetchers fetchers =
-            new ReplicaFetchers(new UUID(1, 1), followers, store, new Leader(), clock, 10_000);
+            new ReplicaFetchers(new UUID(1, 1), followers, withHeldFlushes(store), new Leader(), clock, 10_000);
     private volatile int partitionWithRecords = -1;
     private volatile int records = 1;
+    private final CompletableFuture<Boolean> diskIsDone = new CompletableFuture<>();
+    private final List<Thread> senders = new CopyOnWriteArrayList<>();
+
+    /** The real store, whose flushes complete only after {@link #diskIsDone}. */
+    private LogStore withHeldFlushes(LogStore real) {
+        return (LogStore) Proxy.newProxyInstance(
+                LogStore.class.getClassLoader(),
+                new Class<?>[] {LogStore.class},
+                (_, method, arguments) -> method.getName().equals("flushSoon")
+                        ? diskIsDone.thenCompose(_ -> real.flushSoon((Log) arguments[0]))
+                        : method.invoke(real, arguments));
+    }
 
     /** Has records in one partition, and sends one at a time. */
     private final class Leader implements Network {
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
+            senders.add(Thread.currentThread());
             return CompletableFuture.supplyAsync(
                     () -> response(request), CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS));
         }
@@ -105,13 +121,36 @@ final class ReplicaFetchersTest {
     }
 
     private void follow(int partitions) {
+        follow(partitions, SETTINGS);
+    }
+
+    private void follow(int partitions, PartitionSettings settings) {
         followers.onMoreToFetch(fetchers::changed);
         for (int i = 0; i < partitions; i++) {
             followers.follow(
                     new TopicPartition(TOPIC, i),
                     new PartitionImage(i, List.of(2, 1), List.of(2, 1), List.of(), 2, 1, 1),
-                    SETTINGS);
+                    settings);
         }
+    }
+
+    @Test
+    void theThreadThatCompletesTheFlushSendsTheAcknowledgement() {
+        follow(1, PartitionSettings.of(TopicSettings.of(Map.of("durability", "forced")), 86_400_000L, true));
+        await("the partition is fetched", () -> requested.size() > 1);
+        partitionWithRecords = 0;
+        await("the follower waits for its flush", () -> diskIsDone.getNumberOfDependents() > 0);
+        Thread fetcher = senders.getLast();
+        await("the fetcher sleeps", () -> fetcher.getState() == Thread.State.WAITING);
+        assertThat(hasAcknowledged(), is(false));
+        int before = senders.size();
+        diskIsDone.complete(true);
+        await("the record is acknowledged", this::hasAcknowledged);
+        assertThat(senders.get(before), is(not(fetcher)));
+    }
+
+    private boolean hasAcknowledged() {
+        return requested.stream().anyMatch(round -> round.getFirst().getOffset() == 1);
     }
 
     @Test
