@@ -9,6 +9,7 @@ import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
 import io.jofka.node.common.ByteStrings;
+import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.StorageFailure;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * One request of this node's followers to a leader, and the processing of its response. The caller decides when to send
@@ -107,9 +109,17 @@ final class ReplicaFetch {
         return asked.size();
     }
 
-    /** Whether {@link #startFlushes} would start any. */
-    boolean needsFlush() {
-        return asked.stream().anyMatch(one -> one.replica().followerLog().needsFlush());
+    /** Returns a check that takes no lock: whether the records that this request acknowledges are flushed by now, where they must be. */
+    BooleanSupplier flushCheck() {
+        List<BooleanSupplier> checks = new ArrayList<>();
+        for (FetchedReplica one : asked) {
+            Log log = one.replica().followerLog().writable();
+            if (log == null || one.replica().followerLog().needsFlush()) {
+                checks.add(() ->
+                        log != null && log.flushedOffset() >= one.position().offset());
+            }
+        }
+        return () -> checks.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
     /**

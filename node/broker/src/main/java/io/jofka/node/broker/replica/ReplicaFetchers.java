@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,13 +181,13 @@ final class ReplicaFetchers {
                         await(known, waitMs(MAX_BACKOFF_MS));
                         continue;
                     }
-                    sent = send(node, asked, waitMs);
+                    sent = prepare(node, asked, waitMs).get();
                 }
                 Round round = receive(node, sent, known);
                 waitMs = round.outcome() == Outcome.IDLE ? idleWaitMs : WAIT_MS;
                 if (round.outcome() == Outcome.APPENDED) {
                     countRequest();
-                    ahead = acknowledgeAfter(round.flushed(), replicas, turn + 1, known);
+                    ahead = acknowledgeAfter(round.flushed(), fetchOf(replicas, turn + 1), known);
                 }
                 round.flushed().join();
                 if (round.outcome() == Outcome.FAILED) {
@@ -208,16 +210,19 @@ final class ReplicaFetchers {
 
         /**
          * Lets the thread that completes the flush send the next request, which is the acknowledgement. This thread sleeps until
-         * the response. Returns empty if nothing was sent, because the partitions have changed.
+         * the response. Returns empty if nothing was sent, because the partitions have changed or a flush has failed.
          */
         private Optional<Sent> acknowledgeAfter(
-                CompletableFuture<Void> flushed, List<FollowerReplica> replicas, int turn, CompletableFuture<?> known)
+                CompletableFuture<Void> flushed, ReplicaFetch asked, CompletableFuture<?> known)
                 throws InterruptedException {
-            CompletableFuture<Optional<Sent>> next = flushed.thenApply(_ -> known.isDone() || stopped
-                    ? Optional.empty()
-                    : Optional.of(fetchOf(replicas, turn))
-                            .filter(asked -> !asked.isEmpty() && !asked.needsFlush())
-                            .map(asked -> send(node, asked, WAIT_MS)));
+            // prepared here, since all partitions wait for the journal's thread, which must not wait for the lock of
+            // one
+            Supplier<Sent> request = prepare(node, asked, WAIT_MS);
+            BooleanSupplier isFlushed = asked.flushCheck();
+            CompletableFuture<Optional<Sent>> next =
+                    flushed.thenApply(_ -> known.isDone() || stopped || asked.isEmpty() || !isFlushed.getAsBoolean()
+                            ? Optional.empty()
+                            : Optional.of(request.get()));
             CompletableFuture<?> answered =
                     next.thenCompose(sent -> sent.map(Sent::call).orElse(NOT_SENT));
             await(CompletableFuture.anyOf(answered, known), WAIT_MS + 2 * TIMEOUT_MS);
@@ -269,7 +274,7 @@ final class ReplicaFetchers {
                     await(many ? never : known, many ? QUIET_MS : IDLE_SPLIT_CHECK_MS);
                     continue;
                 }
-                Round round = receive(node, send(node, asked, idleWaitMs), never);
+                Round round = receive(node, prepare(node, asked, idleWaitMs).get(), never);
                 round.flushed().join();
                 if (round.outcome() == Outcome.FAILED) {
                     await(never, MAX_BACKOFF_MS);
@@ -329,11 +334,11 @@ final class ReplicaFetchers {
         return flushes.isPresent();
     }
 
-    /** Does not wait. */
-    private Sent send(int leader, ReplicaFetch asked, int longestMs) {
+    /** Encodes the request. The result sends it, without waiting. */
+    private Supplier<Sent> prepare(int leader, ReplicaFetch asked, int longestMs) {
         int waitMs = waitMs(longestMs);
         byte[] request = asked.request(incarnation, waitMs, store.hasFreeSpace());
-        return new Sent(asked, net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS), waitMs);
+        return () -> new Sent(asked, net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS), waitMs);
     }
 
     /** Waits for the response and applies it, unless the partitions change first. */
