@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.jofka.node.common.DeferredWork;
 import io.jofka.node.records.kafka.PlainData;
 import io.jofka.node.security.TestKeys;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +17,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -151,6 +155,39 @@ final class EventLoopTest {
                 return node.listener.connections() == 0;
             });
             assertThat(node.counter("jofka.kafka.connections.timed.out"), greaterThan(0.0));
+        }
+    }
+
+    /** For example, the retention of that log flushes a file. The write may be part of the request, or deferred. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWriteThatWaitsDoesNotStopTheProducersOfOtherPartitions(boolean deferred) throws Exception {
+        CompletableFuture<Boolean> unlocked = new CompletableFuture<>();
+        BlockingQueue<Boolean> writesOnLoop = new LinkedBlockingQueue<>();
+        Runnable write = () -> {
+            boolean onLoop = Thread.currentThread().getName().startsWith("kafka-produce-");
+            writesOnLoop.add(onLoop);
+            if (onLoop) {
+                unlocked.join();
+            }
+        };
+        Executor writes = deferred ? DeferredWork::submit : Runnable::run;
+        node.log.onWrite = partition -> writes.execute(partition.partition() == 0 ? write : () -> {});
+        try (Wire wire = connect()) {
+            // a request can reach the connection's thread before that has lent the input
+            long stored = 0;
+            wire.send(ApiKeys.PRODUCE, 9, 1, produce(0, PlainData.records("x")));
+            while (!writesOnLoop.take()) {
+                assertThat(offset(wire, 1), is(stored++));
+                wire.send(ApiKeys.PRODUCE, 9, 1, produce(0, PlainData.records("x")));
+            }
+            wire.send(ApiKeys.PRODUCE, 9, 2, produce(1, PlainData.records("behind")));
+            serveOthers();
+            unlocked.complete(true);
+            assertThat(offset(wire, 1), is(stored));
+            wire.receive(ApiKeys.PRODUCE, 9, 2);
+        } finally {
+            unlocked.complete(true);
         }
     }
 

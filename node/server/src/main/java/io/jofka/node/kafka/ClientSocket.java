@@ -196,6 +196,9 @@ final class ClientSocket {
             input = keepsInput && channel.isOpen() ? Input.LENT : Input.THREAD;
             if (input == Input.THREAD) {
                 changed.signalAll();
+            } else {
+                // another thread of a loop may have found the socket readable meanwhile
+                setInterest(SelectionKey.OP_READ, true);
             }
         } finally {
             lock.unlock();

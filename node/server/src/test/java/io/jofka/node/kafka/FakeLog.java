@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Partitions as plain files of batches: what the Kafka edge needs to see below it. */
 public final class FakeLog implements ProduceService, FetchService, OffsetService, AutoCloseable {
@@ -46,6 +47,9 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
 
     /** The thread of the latest produce. */
     volatile String producingThread = "";
+
+    /** Runs in every produce, where a real log would write. */
+    volatile Consumer<TopicPartition> onWrite = _ -> {};
 
     /** Those that are not to be sent on to leaders. */
     final AtomicInteger fetchesOfReplicas = new AtomicInteger();
@@ -95,6 +99,7 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
         if (!room.isDone()) {
             return CompletableFuture.completedFuture(new ProduceOutcome.Rejected(Fault.OVERLOADED, "full"));
         }
+        onWrite.accept(partition);
         Partition log = of(partition);
         long base;
         try {

@@ -1,6 +1,7 @@
 package io.jofka.node.common;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
 
 /**
  * Lets a thread that serves many requests in one pass do their common work once, at the end of the pass. For example, four
@@ -8,20 +9,25 @@ import java.util.ArrayDeque;
  */
 public final class DeferredWork {
     private static final System.Logger LOG = System.getLogger(DeferredWork.class.getName());
-    private static final ScopedValue<ArrayDeque<Runnable>> TASKS = ScopedValue.newInstance();
+    private static final ScopedValue<Executor> TASKS = ScopedValue.newInstance();
 
     private DeferredWork() {}
 
     /** Runs the pass, and then the tasks that it has deferred, in their order. Neither may wait for a deferred task. */
     public static void collect(Runnable pass) {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-        ScopedValue.where(TASKS, tasks).run(() -> {
+        runDeferringTo(tasks::addLast, () -> {
             try {
                 pass.run();
             } finally {
                 runAll(tasks);
             }
         });
+    }
+
+    /** Runs passes of a caller that has its own queue for the deferred tasks. */
+    public static void runDeferringTo(Executor queue, Runnable passes) {
+        ScopedValue.where(TASKS, queue).run(passes);
     }
 
     /** Whether this thread is in a pass. */
@@ -32,7 +38,7 @@ public final class DeferredWork {
     /** Runs the task at the end of this thread's pass, or immediately if the thread is in none. */
     public static void submit(Runnable task) {
         if (isCollecting()) {
-            TASKS.get().addLast(task);
+            TASKS.get().execute(task);
         } else {
             task.run();
         }
