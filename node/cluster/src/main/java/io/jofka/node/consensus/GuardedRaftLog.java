@@ -43,7 +43,7 @@ final class GuardedRaftLog implements RaftLog {
      */
     static GuardedRaftLog wrap(RaftLog log, FlushedIndexStore mark, RaftDamage damage) {
         GuardedRaftLog guarded = new GuardedRaftLog(log, mark, damage);
-        if (guarded.endsBeforeSnapshot()) {
+        if (guarded.lacksEndOfSnapshot()) {
             guarded.truncateToLatestSnapshot();
         }
         guarded.flush(true);
@@ -105,7 +105,7 @@ final class GuardedRaftLog implements RaftLog {
         long before = log.endOffset().offset();
         lowerFlushedIndex(0);
         boolean truncated = log.truncateToLatestSnapshot();
-        if (!truncated && endsBeforeSnapshot()) {
+        if (!truncated && lacksEndOfSnapshot()) {
             // the engine's log compares terms first: it would keep an uncommitted tail with a later term, and the
             // engine would fail
             log.truncateTo(Math.max(log.startOffset(), log.highWatermark().offset()));
@@ -120,9 +120,12 @@ final class GuardedRaftLog implements RaftLog {
         return truncated;
     }
 
-    private boolean endsBeforeSnapshot() {
+    /** A log that ends with the snapshot, but in another term, has other entries there. */
+    private boolean lacksEndOfSnapshot() {
+        long end = log.endOffset().offset();
         return log.latestSnapshotId()
-                .map(snapshot -> snapshot.offset() > log.endOffset().offset())
+                .map(snapshot ->
+                        snapshot.offset() > end || (snapshot.offset() == end && snapshot.epoch() != lastFetchedEpoch()))
                 .orElse(false);
     }
 

@@ -32,7 +32,7 @@ class WholeClusterSim {
 
     @Test
     void promisesHoldUnderFaults() {
-        Seeds.of(200, 1_009).forEach(seed -> ReplicaRun.of(seed, Planted.NOTHING, true));
+        Seeds.of(200, 1_009, 2_064).forEach(seed -> ReplicaRun.of(seed, Planted.NOTHING, true));
     }
 
     @Test
