@@ -53,7 +53,8 @@ class RepairSim {
 
     @Test
     void damageIsRepairedAndNeverSpreads() {
-        Seeds.of(200, 70, 284, 1053, 2541, 3865, 11092, 11930).forEach(seed -> run(seed, UnaryOperator.identity()));
+        Seeds.of(200, 70, 284, 1053, 1757, 2541, 3865, 11092, 11930)
+                .forEach(seed -> run(seed, UnaryOperator.identity()));
     }
 
     /** Each bug is a method of {@link LogIntegrity} that does nothing, or always answers the same. */

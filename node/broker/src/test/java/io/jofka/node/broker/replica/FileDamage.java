@@ -50,7 +50,7 @@ public final class FileDamage {
         }
         try {
             switch (world.random.nextInt(7)) {
-                case 0 -> damageOtherFile(partition, victim);
+                case 0 -> damageOtherFile(partition, victim, replicas);
                 case 1 -> loseNewestRecords(partition, victim, log, replicas);
                 case 2 -> damageUnreplicatedRecords(partition, victim, log, replicas);
                 default -> damageSegment(partition, victim, log, replicas);
@@ -78,9 +78,10 @@ public final class FileDamage {
     }
 
     /** Indexes, producer snapshots, the index of aborted transactions and whatever else the folder has. */
-    private void damageOtherFile(int partition, ReplicaNode victim) throws IOException {
+    private void damageOtherFile(int partition, ReplicaNode victim, List<ReplicaNode> replicas) throws IOException {
         Objects.requireNonNull(victim.broker()).checkpoint();
-        if (world.random.nextBoolean()) {
+        boolean crashes = world.random.nextBoolean();
+        if (crashes) {
             crash(victim);
         }
         SimulatedDisk disk = victim.disk();
@@ -89,6 +90,11 @@ public final class FileDamage {
                 names.stream().filter(name -> !name.endsWith(".log")).toList();
         if (!others.isEmpty()) {
             String name = others.contains("aborted") && world.random.nextBoolean() ? "aborted" : any(others);
+            boolean keepsCopies = stretch != Long.MAX_VALUE || victim.equals(spared(replicas, 0));
+            if (crashes && keepsCopies && name.endsWith(".journal-id")) {
+                // without it, the records that only the journal has are lost
+                return;
+            }
             damage(disk, directory(partition).resolve(name), any(List.of(Kind.values())));
         }
     }
