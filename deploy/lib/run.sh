@@ -196,6 +196,8 @@ find_cache() { cache=$(cache_file node "$dist/jofka-node.jar" "$dist"/libs/*.jar
 
 # Runs the node once, as a cluster of one, to create the startup cache, which halves the startup time.
 train() (
+  # the cache serves all heaps that can use one, and the JVM cannot write it with a larger heap
+  unset JOFKA_HEAP JOFKA_OPTS
   set -f
   IFS=$newline
   # shellcheck disable=SC2046

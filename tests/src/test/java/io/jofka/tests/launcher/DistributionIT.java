@@ -181,7 +181,7 @@ class DistributionIT {
     void shippedCachesWorkInAnotherDirectoryAndHaveNoMachineCode() throws IOException {
         Path built = stub("built");
         makeNode(built, "");
-        script(built, "JOFKA_CACHE_DIR=cache bin/jofka cache");
+        script(built, "JOFKA_HEAP=32g JOFKA_CACHE_DIR=cache bin/jofka cache");
         Path moved = Files.move(built, scratch.resolve("moved"));
         // with AOTMode=on, the JVM fails if it cannot use the cache
         String options = "-XX:AOTMode=on -XX:+PrintCommandLineFlags";
