@@ -44,10 +44,9 @@ final class ApiPageTest {
         StringBuilder text = new StringBuilder("""
             # Supported Kafka APIs
 
-            Generated from the APIs that the features register; a test keeps this page up to date. The \
-            response to ApiVersions comes from the same table, so clients see exactly this. The versions are the \
-            stable ones of Apache Kafka 4.4. ApiVersions does not announce other APIs, and a request for one closes \
-            its connection. With [ACLs](../operate/security.md#acls), clients need the permissions.
+            A node announces these APIs, in the stable versions of Apache Kafka 4.4. A request for another one closes \
+            its connection. With [ACLs](../operate/acls.md), clients need the permissions. This page is generated \
+            from the code.
 
             | key | API | versions | permissions | notes |
             |---|---|---|---|---|
