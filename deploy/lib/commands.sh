@@ -97,7 +97,7 @@ settings_options() {
 }
 
 recover_quorum() {
-  accept='' attempt=''
+  accept='' attempt='' node='' typed="$me raft recover"
   for argument in "$@"; do
     shift
     [ "$attempt" != --attempt ] || argument=--attempt=$argument
@@ -105,20 +105,30 @@ recover_quorum() {
       --accept-loss) accept=$argument ;;
       --attempt|--attempt=*) attempt=$argument ;;
       --help|-h) cat <<TXT
-usage: $me raft recover [--accept-loss --attempt N] [key=value ...]
+usage: $me raft recover [--accept-loss] [key=value ...]
+       $me raft recover NODE [--accept-loss] [--dir FOLDER]
 
 The last resort when half or more of the voters have lost their disks: makes this node the only voter.
-Stop all nodes first, and give it the settings of this node, as to "up". Without --accept-loss, it only
-prints how much metadata the node has. docs/operate/controllers.md has the steps.
-
-N is 1, unless you have recovered from a copy of these files before: then it is 2, the next time 3, and so on.
+Stop all nodes first. Give it the settings of this node, as to "up", or name a NODE of a cluster of "up --nodes".
+Without --accept-loss, it changes nothing. Each run says what to do next; docs/operate/lost-controllers.md has the steps.
 TXT
         exit ;;
-      *) set -- "$@" "$argument" ;;
+      *)
+        case $argument in *=*) ;; [0-9]*) node=yes ;; esac
+        case $argument in
+          *[!A-Za-z0-9_./=:,@-]*) typed="$typed '$(printf %s "$argument" | sed "s/'/'\\\\''/g")'" ;;
+          *) typed="$typed $argument" ;;
+        esac
+        set -- "$@" "$argument" ;;
     esac
   done
+  if [ -n "$node" ]; then
+    prepare
+    run_launcher recover "$@" ${accept:+"$accept"} ${attempt:+"$attempt"}
+  fi
   settings_options '' "$@"
-  run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline$options" ${accept:+"$accept"} ${attempt:+"$attempt"}
+  run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline-Dlauncher.recover=$typed$newline$options" \
+    ${accept:+"$accept"} ${attempt:+"$attempt"}
 }
 
 is_cli_command() {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +28,12 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** {@code jofka raft recover}: makes a stopped node the only voter. Exit codes: 0 after a reset, otherwise 1. */
 public final class RecoverCommand {
+    /** The system property with this command as the operator has typed it, without its options. */
+    public static final String TYPED = "launcher.recover";
+
+    /** The system property with the command that starts all nodes, if there is one. */
+    public static final String START = "launcher.start";
+
     private static final int CONNECT_MS = 2_000;
 
     private RecoverCommand() {}
@@ -56,23 +63,30 @@ public final class RecoverCommand {
         }
         MetadataCopy.Saved saved = ofLog.or(() -> copy).orElseThrow();
         MetadataImage image = saved.image();
-        System.out.println("Node " + config.nodeId() + " has the metadata up to term " + saved.term() + ", index "
-                + saved.index()
-                + (ofLog.isEmpty() ? ", in the copy beside its records" : "") + ". Topics: "
-                + image.topics().stream()
+        // as a decimal fraction, the index counts only between equal terms
+        System.out.printf(
+                Locale.ROOT,
+                "Node %d has the metadata version %d.%012d%s. Topics: %s.%n",
+                config.nodeId(),
+                saved.term(),
+                saved.index(),
+                ofLog.isEmpty() ? ", in the copy beside its records" : "",
+                image.topics().stream()
                         .filter(topic -> !topic.internal())
                         .map(TopicImage::name)
                         .sorted()
-                        .toList() + ".");
+                        .toList());
         if (!options.contains("--accept-loss")) {
-            throw new StartFailure(
-                    "Later changes of the metadata would be lost, and so would the records and committed offsets that only lost disks had."
-                            + " Compare all nodes that have a folder 'metadata' or 'log'."
-                            + " Add --accept-loss and --attempt on the one with the highest term and, within it, index.",
-                    null);
+            throw new StartFailure("""
+                    That would lose later changes of the metadata, and the records and committed offsets that only lost disks had.
+                    Next, run this command on every other node that still has data. Add --accept-loss on the one with the highest version:
+                      %s --accept-loss""".formatted(typed()), null);
         }
         requireStopped(ClusterSettings.of(settings), image);
-        int factor = marginFactor(options);
+        AttemptFile file = AttemptFile.of(image.clusterId());
+        int attempt = nextAttempt(image, file.read(), options);
+        // first, so that an interrupted recovery counts too
+        boolean isInFile = file.write(attempt);
         EffectiveConfigs configs = new EffectiveConfigs(config.nodeId(), settings.brokerConfigs());
         if (ofLog.isEmpty()) {
             QuorumReset.replaceDirectory(config, image.clusterId(), new SecureRandomSource());
@@ -82,31 +96,59 @@ public final class RecoverCommand {
                     saved.term(),
                     saved.index(),
                     Stream.concat(
-                                    RecoveryMargins.applyMargins(image, configs, factor),
-                                    RecoveredIds.skipIdsRecord(image, factor).stream())
+                                    RecoveryMargins.applyMargins(image, configs, attempt),
+                                    RecoveredIds.skipIdsRecord(image, RecoveryMargins.factor(image, attempt)).stream())
                             .map(RecordCodec::bytes)
                             .iterator());
         }
-        System.out.println(
-                "It is now the only voter; its earlier files are in " + config.directory() + "/before-recovery-*.");
-        System.out.println(
-                "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
-        System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
-
-        System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
+        printNextSteps(config, attempt, isInFile ? "its metadata and " + file.path() : "its metadata");
     }
 
-    /** The operator counts the attempts, since a backup has no record of them. The square leaves room for unclean elections after each earlier attempt. */
-    private static int marginFactor(List<String> options) {
-        return options.stream()
-                .filter(option -> option.matches("--attempt=[1-9][0-9]?"))
-                .map(option -> Integer.parseInt(option.substring(option.indexOf('=') + 1)))
-                .map(attempt -> attempt * attempt)
-                .findFirst()
-                .orElseThrow(() -> new StartFailure(
-                        "Add --attempt 1. If you have recovered from a copy of these files before, add --attempt 2, the next time 3, and so on up to 99,"
-                                + " so that no offset or id of those recoveries is used again.",
-                        null));
+    private static String typed() {
+        return System.getProperty(TYPED, "jofka raft recover");
+    }
+
+    private static void printNextSteps(RaftConfig config, int attempt, String counters) {
+        String start = System.getProperty(START);
+        System.out.printf(
+                Locale.ROOT,
+                """
+                It is now the only voter. Its earlier files are in %s/before-recovery-*.
+                This is recovery number %d of this cluster, according to %s.
+                Did you put this node's files back from a snapshot, and has the cluster had more recoveries? Then repeat this command until the number is at least right, or offsets and ids are used twice.
+                Next:
+                  1. On every other node that still has it, move the folder 'metadata' out of the data directory. Keep 'log'.
+                  2. Start all nodes%s
+                  3. Run: %s node elect
+                """,
+                config.directory(),
+                attempt,
+                counters,
+                start == null ? " as usual." : ": " + start,
+                typed().replaceFirst(" raft recover.*", ""));
+    }
+
+    /** The deprecated {@code --attempt N} counts from the files of the node, and can only raise the result. */
+    private static int nextAttempt(MetadataImage image, int onThisMachine, List<String> options) {
+        int stored = RecoveryMargins.attempt(image);
+        int next = Math.max(stored, onThisMachine) + 1;
+        Optional<String> given = options.stream()
+                .filter(option -> option.startsWith("--attempt"))
+                .findFirst();
+        if (given.isPresent()) {
+            if (!given.get().matches("--attempt=[1-9][0-9]?")) {
+                throw new StartFailure("--attempt is deprecated, and needs a number from 1 to 99. Leave it out.", null);
+            }
+            System.err.println("note: --attempt is deprecated, since the command counts the recoveries itself");
+            next = Math.max(next, stored + Integer.parseInt(given.get().replace("--attempt=", "")));
+        }
+        if (next > (given.isPresent() ? 99 : RecoveryMargins.MAX_ATTEMPT)) {
+            throw new StartFailure(
+                    "This would be recovery number " + next
+                            + ", and no more ids can be skipped. Restore a backup into a new cluster.",
+                    null);
+        }
+        return next;
     }
 
     private static MetadataCopy.Saved replay(RaftConfig config) {

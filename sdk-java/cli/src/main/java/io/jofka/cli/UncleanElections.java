@@ -10,6 +10,7 @@ import io.jofka.api.model.Node;
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.Replica;
 import io.jofka.sdk.admin.TopicAdmin;
+import io.jofka.sdk.error.JofkaException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 
 /** Gives partitions without a leader the replica with the most records. */
 record UncleanElections(Main main) {
+    private static final String RECOVERY_MODE = "recovery.mode";
     private static final ElectionSpec MAX_RECORDS = new ElectionSpec(null, true, null);
 
     /** Returns whether no partition was skipped. */
@@ -67,19 +69,39 @@ record UncleanElections(Main main) {
             }
         } finally {
             // also after a failure, since a repeated command no longer lists these losses
-            print(results, acceptsLoss);
+            print(results);
         }
         results.forEach(one -> reportDamage(one.topic(), one.partition()));
         if (!silent.isEmpty()) {
             main.note(
                     "skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
                             + ", because the nodes " + silent
-                            + " may have more records. Start those that are down, with an empty data directory if theirs is lost; those that run have damaged logs. To do without them, post {\"acceptLoss\":true} to elect-leader of each partition");
+                            + " may have more records; those of them that run have damaged logs. To do without them, post {\"acceptLoss\":true} to elect-leader of each partition");
+            main.note(
+                    "next, start the nodes that are down, with an empty data directory if theirs is lost, and run: jofka node elect");
+        } else if (!acceptsLoss && !results.isEmpty()) {
+            main.note(
+                    "nothing was changed. To elect these leaders and accept the loss, run: jofka node elect --accept-loss");
+        } else if (isRecovering()) {
+            main.note(
+                    "next, repeat the changes of topics, settings, users and schemas that are missing, and check each topic's retention."
+                            + " Then end the recovery mode: jofka config reset --all-nodes " + RECOVERY_MODE);
         }
         return silent.isEmpty();
     }
 
-    private void print(List<ElectionResult> results, boolean acceptsLoss) {
+    private boolean isRecovering() {
+        try {
+            return main.admin().nodes().commonConfigs().stream()
+                    .anyMatch(entry -> entry.name().equals(RECOVERY_MODE) && Boolean.parseBoolean(entry.value()));
+        } catch (JofkaException unknown) {
+            // the elections have succeeded, and need no right to read the settings
+            main.note("next, run: jofka node resilience");
+            return false;
+        }
+    }
+
+    private void print(List<ElectionResult> results) {
         List<ElectionResult> shown = results.stream()
                 .filter(result -> main.out().json() || !result.topic().startsWith("__"))
                 .toList();
@@ -107,10 +129,6 @@ record UncleanElections(Main main) {
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")
                     + " of internal topics: if they lack records, groups and queues repeat their newest work");
-        }
-        if (!acceptsLoss && !results.isEmpty()) {
-            main.note(
-                    "nothing was changed; --accept-loss elects these leaders. New records then start recovery.offset.gap offsets later, or ten times that in recovery mode, so that no reader skips them");
         }
     }
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,9 +61,7 @@ class GrowthIT {
             cluster.node(1).stop();
             Folders.delete(cluster.options(2).data());
             assertThat(recover(cluster.options(1)).err(), containsString("Add --accept-loss"));
-            assertThat(
-                    recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail(),
-                    containsString("the only voter"));
+            assertThat(recover(cluster.options(1), "--accept-loss").orFail(), containsString("the only voter"));
             cluster.start(List.of(1, 2));
             assertThat(
                     NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
@@ -97,13 +96,15 @@ class GrowthIT {
             List.of(2, 3)
                     .forEach(node -> Folders.delete(cluster.options(node).data().resolve("metadata")));
 
-            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            recover(cluster.options(1), "--accept-loss").orFail();
             cluster.start(THREE);
             cluster.awaitVoters(THREE);
             assertThat(
                     cluster.run(1, "! jofka config reset --all-nodes recovery.mode 2>&1"),
                     containsString("jofka node elect"));
-            cluster.run(1, "jofka node elect --accept-loss");
+            assertThat(
+                    cluster.run(1, "jofka node elect --accept-loss 2>&1"),
+                    containsString("jofka config reset --all-nodes recovery.mode"));
 
             assertThat(cluster.read(1, "/topics/audit/records?from=earliest").toString(), containsString("kept"));
             assertThat(
@@ -131,8 +132,14 @@ class GrowthIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 10000000000, 10002", "2, 40000000000, 40002"})
-    void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning(int attempt, long offset, int schemaId) {
+    @CsvSource({
+        "once, 10000000000, 10002",
+        "repeated, 40000000000, 40002",
+        "twice from a snapshot, 40000000000, 40002",
+        "deprecated option, 40000000000, 40002"
+    })
+    void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning(
+            String way, long offset, int schemaId, @TempDir Path snapshot) {
         try (GrowingCluster cluster = new GrowingCluster("copy", TestNode::start)) {
             cluster.startSingleNode();
             String id = cluster.read(1, "/topics/jobs").path("id").asText();
@@ -144,11 +151,22 @@ class GrowthIT {
             List.of("metadata", "log/checkpoint", "log/" + id + "-0")
                     .forEach(lost -> Folders.delete(data.resolve(lost)));
 
-            assertThat(recover(cluster.options(1), "--accept-loss").err(), containsString("Add --attempt 1."));
+            Folders.copy(data, snapshot.resolve("data"));
+            String[] arguments = way.equals("deprecated option")
+                    ? new String[] {"--accept-loss", "--attempt=2"}
+                    : new String[] {"--accept-loss"};
             assertThat(
-                    recover(cluster.options(1), "--accept-loss", "--attempt=" + attempt)
-                            .orFail(),
-                    containsString("in the copy beside its records"));
+                    recover(cluster.options(1), arguments).orFail(), containsString("in the copy beside its records"));
+            if (way.equals("repeated")) {
+                // as on another machine: only the metadata knows of the first recovery
+                Folders.delete(stateDirectory(cluster.options(1)));
+            } else if (way.equals("twice from a snapshot")) {
+                Folders.delete(data);
+                Folders.copy(snapshot.resolve("data"), data);
+            }
+            if (way.equals("repeated") || way.equals("twice from a snapshot")) {
+                assertThat(recover(cluster.options(1), arguments).orFail(), containsString("recovery number 2 "));
+            }
             cluster.start(List.of(1));
 
             cluster.run(1, "jofka node elect --accept-loss && seq 2 | jofka produce jobs");
@@ -229,7 +247,7 @@ class GrowthIT {
             List.of(2, 3)
                     .forEach(node -> Folders.delete(cluster.options(node).data().resolve("metadata")));
 
-            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            recover(cluster.options(1), "--accept-loss").orFail();
             cluster.start(THREE);
             cluster.awaitVoters(THREE);
             cluster.run(1, "jofka node elect --accept-loss");
@@ -248,7 +266,16 @@ class GrowthIT {
         options.properties().forEach((key, value) -> command.add("-D" + key + "=" + value));
         command.addAll(List.of("-cp", NodeProcess.jar().toString(), "io.jofka.node.boot.RecoverCommand"));
         command.addAll(List.of(arguments));
-        return Commands.run(GrowingCluster.DEADLINE, Commands.java(command));
+        return Commands.run(
+                GrowingCluster.DEADLINE,
+                Commands.java(command),
+                new byte[0],
+                Map.of("XDG_STATE_HOME", stateDirectory(options).toString()),
+                Path.of("."));
+    }
+
+    private static Path stateDirectory(NodeOptions options) {
+        return options.data().resolveSibling(options.data().getFileName() + "-state");
     }
 
     @Test
@@ -279,7 +306,7 @@ class GrowthIT {
             cluster.node(1).stop();
             Folders.delete(log);
             Folders.copy(older.resolve("log"), log);
-            recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            recover(cluster.options(1), "--accept-loss").orFail();
             cluster.start(List.of(1));
 
             assertThat(

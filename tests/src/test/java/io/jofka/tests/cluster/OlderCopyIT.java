@@ -60,7 +60,7 @@ class OlderCopyIT {
             Folders.delete(data);
             Folders.copy(folder.resolve("copy"), data);
 
-            GrowthIT.recover(cluster.options(1), "--accept-loss", "--attempt=1").orFail();
+            GrowthIT.recover(cluster.options(1), "--accept-loss").orFail();
             cluster.start(List.of(1));
             assertThat(
                     cluster.run(1, "jofka node elect --accept-loss").replaceAll(" +", " "),

@@ -1,6 +1,7 @@
 package io.jofka.node.boot.launcher;
 
 import io.jofka.node.boot.ConfigCheckCommand;
+import io.jofka.node.boot.RecoverCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** The commands for a cluster that exists: status, start, restart, stop, kill, pause, resume and down. */
+/** The commands for a cluster that exists: status, start, restart, stop, kill, pause, resume, down and raft recover. */
 record ClusterCommands(LocalCluster cluster) {
     void run(String command, Arguments arguments) throws IOException {
         arguments.allow(command, command.equals("down") ? Set.of("--wipe") : Set.of());
@@ -22,10 +24,7 @@ record ClusterCommands(LocalCluster cluster) {
         if (words.size() > maxWords) {
             throw new LauncherFailure(command + " has too many arguments: " + String.join(" ", words));
         }
-        if (!cluster.exists()) {
-            throw new LauncherFailure("there is no cluster in " + cluster.directory() + "; create one with "
-                    + cluster.script().name() + " up --nodes 3");
-        }
+        requireCluster();
         switch (command) {
             case "status" -> cluster.printStatus();
             case "start", "restart" -> start(node(words), arguments.settings(1), command.equals("restart"));
@@ -35,6 +34,61 @@ record ClusterCommands(LocalCluster cluster) {
                 }
             }
         }
+    }
+
+    private void requireCluster() throws IOException {
+        if (!cluster.exists()) {
+            throw new LauncherFailure("there is no cluster in " + cluster.directory() + "; create one with "
+                    + cluster.script().name() + " up --nodes 3");
+        }
+    }
+
+    /** Runs {@link RecoverCommand} with the settings of a node, and returns its exit code. */
+    int recover(Arguments arguments) throws IOException {
+        arguments.allow("raft recover NODE", Set.of("--accept-loss"));
+        if (arguments.words().size() > 1) {
+            throw new LauncherFailure("raft recover takes either a node or its settings");
+        }
+        requireCluster();
+        LocalNode node = node(arguments.words());
+        new NodeVariables(node, System.getenv()).requireSame(Map.of());
+        String script = cluster.script().name();
+        String dir = arguments.has("--dir") ? " --dir " + Script.quote(cluster.directory()) : "";
+        List<String> words = java(
+                RecoverCommand.class,
+                Stream.concat(
+                                node.options().stream(),
+                                Stream.of(
+                                        "--sun-misc-unsafe-memory-access=allow",
+                                        "-D" + RecoverCommand.TYPED + "=" + script + " raft recover " + node.id() + dir,
+                                        "-D" + RecoverCommand.START + "=" + script + " up " + sizeOptions() + dir))
+                        .toList());
+        if (arguments.has("--accept-loss")) {
+            words.add("--accept-loss");
+        }
+        try (ClusterLock _ = new ClusterLock(cluster.directory())) {
+            return node.command(words).inheritIO().start().onExit().join().exitValue();
+        }
+    }
+
+    /** The options with which {@code up} has created the cluster. */
+    private String sizeOptions() throws IOException {
+        List<LocalNode> nodes = cluster.nodes();
+        long controllers = nodes.stream()
+                .filter(node -> node.id() >= ClusterStart.FIRST_CONTROLLER_ID)
+                .count();
+        return controllers == 0
+                ? "--nodes " + nodes.size()
+                : "--controllers " + controllers + " --brokers " + (nodes.size() - controllers);
+    }
+
+    /** The words that run a class of this jar; its arguments can be added. */
+    private static List<String> java(Class<?> main, List<String> options) {
+        List<String> words = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
+        words.addAll(options);
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        return words;
     }
 
     private void signal(String command, Arguments arguments) throws IOException {
@@ -102,11 +156,8 @@ record ClusterCommands(LocalCluster cluster) {
 
     /** A mistake must neither stop a node that runs nor be stored. */
     private static void requireValid(LocalNode node, Map<String, String> settings) throws IOException {
-        List<String> words = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
-        words.addAll(node.optionsWith(settings));
-        words.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), ConfigCheckCommand.class.getName(), "--quiet"));
+        List<String> words = java(ConfigCheckCommand.class, node.optionsWith(settings));
+        words.add("--quiet");
         Script.Result checked = Script.run(node.command(words));
         if (!checked.succeeded()) {
             throw new LauncherFailure(checked.output().replaceFirst("^jofka: ", ""));

@@ -23,10 +23,11 @@ import java.util.stream.Stream;
 
 /** {@code up --nodes N}: creates a cluster or changes its settings, and starts the nodes that are down. */
 record ClusterStart(LocalCluster cluster, Arguments arguments) {
+    static final int FIRST_CONTROLLER_ID = 101;
+
     private static final int PORT_STEP = 10;
     private static final int MAX_FIRST_PORT = 65_000;
     private static final int MAX_BROKERS = 50;
-    private static final int FIRST_CONTROLLER_ID = 101;
     private static final String PEERS = "server.cluster.peers";
 
     private enum Port {

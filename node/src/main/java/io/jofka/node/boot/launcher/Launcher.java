@@ -40,6 +40,7 @@ public final class Launcher {
             throws IOException {
         switch (command) {
             case "up" -> new ClusterStart(cluster, arguments).run();
+            case "recover" -> System.exit(new ClusterCommands(cluster).recover(arguments));
             case "secure-node" -> print(SecurityDirectory.secureSingleNode(script));
             case "secure-options" -> print(SecurityDirectory.settingsOfSingleNode(script));
             default -> new ClusterCommands(cluster).run(command, arguments);

@@ -379,6 +379,6 @@ public final class Broker {
     }
 
     private long minProducerId() {
-        return RecoveryMargins.appliedFactor(images.current()) * RecoveryMargins.PRODUCER_IDS;
+        return RecoveryMargins.producerIdRange(images.current()) * RecoveryMargins.PRODUCER_IDS;
     }
 }

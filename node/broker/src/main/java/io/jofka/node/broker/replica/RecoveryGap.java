@@ -14,7 +14,6 @@ import io.jofka.node.metadata.RecordLosses;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.partition.ProducerEntry;
 import io.jofka.node.partition.ProducerState;
 import io.jofka.node.storage.Log;
@@ -56,9 +55,7 @@ record RecoveryGap(Clock clock, MetadataImages images, EffectiveConfigs configs,
         }
         // a new partition may replace one that the recovered metadata lacks
         boolean isFirstLeader = log.logEndOffset() == 0 || isRecovered;
-        long size = isFirstLeader && configs.isRecovering(image)
-                ? RecoveryMargins.OFFSET_GAPS * Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP))
-                : 0;
+        long size = isFirstLeader && configs.isRecovering(image) ? RecoveryMargins.offsetGap(image, configs) : 0;
         long start = log.logEndOffset();
         Optional<OffsetGaps.Gap> own =
                 size > 0 ? Optional.of(OffsetGaps.next(image, partition, start, size)) : Optional.empty();

@@ -61,6 +61,7 @@ public final class ClusterGroupTopics extends ClusterTopics implements GroupTopi
         return value.isPresent() ? OptionalInt.of(Integer.parseInt(value.get())) : OptionalInt.empty();
     }
 
+    /** Epochs move to a new range with the producer ids, which are all that every kind of backup has of the cluster's history. */
     @Override
     public int minEpoch() {
         long elections = image.topic(CoordinatorConfig.TOPIC)
@@ -68,6 +69,6 @@ public final class ClusterGroupTopics extends ClusterTopics implements GroupTopi
                 .orElse(0);
         return (int) Math.min(
                 MAX_MIN_EPOCH,
-                EPOCHS_PER_LOSS * (elections + RecoveryMargins.OFFSET_GAPS * RecoveryMargins.appliedFactor(image)));
+                EPOCHS_PER_LOSS * (elections + RecoveryMargins.OFFSET_GAPS * RecoveryMargins.producerIdRange(image)));
     }
 }
