@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,11 +25,13 @@ import java.util.stream.Stream;
  * Runs the commands of a page. A {@code sh} block is run as it is printed, with the documented ports replaced by those of the
  * test's node; a {@code text} block right after it is what it must print, where {@code ...} stands for any part of a line or, in a
  * line of its own, for any lines. A comment {@code <!-- not run: WHY -->} before a block leaves it out, and so does a start of a node: the caller has
- * started one.
+ * started one. A comment {@code <!-- first: COMMANDS -->} before a block stages its situation, such as a lost disk; its output is not compared.
  */
 public final class PageCommands {
     /** Some builds of Maven end what they print by one, whatever they are told. */
     private static final Pattern COLOURS = Pattern.compile("\u001B\\[[0-9;]*m");
+
+    private static final Pattern FIRST = Pattern.compile("<!-- first: (.*) -->");
 
     /** A block may run a Maven build, while other tests keep all cores busy. */
     private static final Duration DEADLINE = Duration.ofMinutes(3);
@@ -135,6 +138,10 @@ public final class PageCommands {
             String output = "";
             if (end + 1 < lines.size() && lines.get(end + 1).equals("```text")) {
                 output = String.join("\n", lines.subList(end + 2, end(lines, end + 1)));
+            }
+            Matcher first = FIRST.matcher(lines.get(i - 1));
+            if (first.matches()) {
+                blocks.add(new Block(first.group(1), ""));
             }
             if (!lines.get(i - 1).startsWith("<!-- not run: ")) {
                 blocks.add(new Block(commands, output));

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of each page that no other test runs, in its order and in one shell, and compares their
  * output as {@link PageCommands} does. Only the ports differ, and
  * {@code up} returns when its node is ready, as if it ran in another terminal. The next {@code up} stops that node.
+ * The output of {@code raft recover} and {@code node elect} includes their notes, which say what to do next.
  */
 @Tag("cluster")
 @Tag("extended")
@@ -52,7 +53,9 @@ class PagesIT {
             #!/bin/bash
             stop() { [ ! -f node.pid ] || { kill $(cat node.pid); while kill -0 $(cat node.pid) && ! grep -q '(java) Z' /proc/$(cat node.pid)/stat; do sleep 0.1; done; rm node.pid; } 2>/dev/null; }
             case "$*" in
-              end) stop; exec "$REAL" down >/dev/null 2>&1 ;;
+              end) stop; [ ! -d standby ] || "$REAL" down --dir standby >/dev/null 2>&1; exec "$REAL" down >/dev/null 2>&1 ;;
+              raft\\ recover\\ ?) ! "$REAL" "$@" 2>&1 ;;
+              node\\ elect*) exec "$REAL" "$@" 2>&1 ;;
               up*--nodes*) stop; exec "$REAL" "$@" --rest-port $REST --kafka-port $KAFKA --peer-port $PEER ;;
               up*) stop; : >node.log; "$REAL" "$@" server.port=$REST jofka.kafka.port=$KAFKA >node.log 2>&1 & echo $! >node.pid
                 until grep -q '^ready ' node.log; do kill -0 $! || { cat node.log; exit 1; }; sleep 0.2; done ;;
@@ -69,6 +72,49 @@ class PagesIT {
                 *' -sN '*) command curl --fail-with-body --max-time 2 "$@" || [ $? = 28 ] ;;
                 *) command curl --fail-with-body --no-progress-meter "$@" ;;
               esac
+            }
+            """;
+
+    /** For the comments that stage the situation of a block. */
+    private static final String STAGING = """
+            bill() { ./jofka consume orders --group billing --max $1 --format value | sed s/order/$2/ | ./jofka produce invoices; }
+            await_copies() { until [ $(./jofka -s $1 link status $2 | grep -Ec 'following +1 +0 +20') = 2 ]; do sleep 0.2; done; }
+            lose_two_disks() {
+              ./jofka up --nodes 3
+              ./jofka topic create orders -p 1 -r 3
+              seq 3 | ./jofka produce orders
+              ./jofka kill 2
+              ./jofka kill 3
+              rm -r $JOFKA_CLUSTER/node-[23]/data
+            }
+            damage_a_record() {
+              ./jofka topic create orders -p 1
+              for n in 1 2 3; do echo order-$n | ./jofka produce orders; done
+              file=$(find data/log -name '*.log' -exec grep -l order-2 {} +)
+              printf X | dd of=$file bs=1 conv=notrunc seek=$(grep -abo order-2 $file | cut -d: -f1)
+            }
+            bill_two_orders() {
+              ./jofka topic create orders
+              ./jofka topic create invoices
+              seq -f order-%g 3 | ./jofka produce orders
+              bill 2 invoice
+            }
+            deploy_a_fault() {
+              ./jofka backup
+              echo manual-1 | ./jofka produce invoices
+              sleep 1
+              DEPLOYED=$(date -u +%FT%TZ)
+              bill 1 garbage
+              echo manual-2 | ./jofka produce invoices
+            }
+            two_sites() {
+              MAIN=http://localhost:$REST STANDBY=http://localhost:$((REST + 10))
+              mkdir links
+              printf 'bootstrap.servers=127.0.0.1:%s\\nschema.registry.url=%s\\n' $KAFKA $MAIN >links/main.properties
+              printf 'bootstrap.servers=127.0.0.1:%s\\nschema.registry.url=%s\\n' $((KAFKA + 10)) $STANDBY >links/standby.properties
+              ./jofka up --nodes 1 jofka.links.dir=$PWD/links
+              REST=$((REST + 10)) KAFKA=$((KAFKA + 10)) PEER=$((PEER + 10)) ./jofka up --nodes 1 --dir standby jofka.links.dir=$PWD/links
+              for topic in orders invoices; do ./jofka topic create $topic -p 1; seq 3 | ./jofka produce $topic; done
             }
             """;
 
@@ -123,6 +169,24 @@ class PagesIT {
     @Test
     @Page("docs/operate/controllers.md")
     void controllers(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/damage.md")
+    void damage(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/lost-controllers.md")
+    void lostControllers(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/standby.md")
+    void standby(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);
     }
 
@@ -238,6 +302,8 @@ class PagesIT {
         environment.putAll(Map.of(
                 "JOFKA_CLUSTER",
                 folder.resolve("cluster").toString(),
+                "XDG_STATE_HOME",
+                folder.resolve("state").toString(),
                 "REAL",
                 checkout.launcher().toString(),
                 "REST",
@@ -253,14 +319,14 @@ class PagesIT {
                 .replace("localhost:8080", "localhost:" + rest)
                 .replace("localhost:9092", "localhost:" + kafka);
         String start = (commands.contains("JOFKA_PROFILE") ? "" : "export JOFKA_SERVER=localhost:$REST\n")
-                + (commands.contains("./jofka up") ? "" : "./jofka up\n")
+                + (commands.contains("./jofka up") || commands.contains("two_sites") ? "" : "./jofka up\n")
                 + (commands.contains("groups/billing") ? WITH_GROUP : "");
         return Commands.run(
                 Duration.ofMinutes(8),
                 List.of(
                         "bash",
                         "-c",
-                        "exec 2>&1\n" + PREAMBLE + start + "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n" + commands),
+                        "exec 2>&1\n" + PREAMBLE + STAGING + start + "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n" + commands),
                 new byte[0],
                 environment,
                 folder);
