@@ -1,0 +1,19 @@
+// Keeps Vue from reading a page as a template: the pages are plain Markdown.
+import type { MarkdownRenderer } from 'vitepress';
+import { pageOf } from './source.ts';
+
+const COMMENT = /<!--.*?-->/gs;
+const UNKNOWN_TAG = /<(?!\/?(a|br|details|kbd|sub|summary|sup)[\s/>])[^>]*>/;
+
+export function plain(md: MarkdownRenderer) {
+  const { text } = md.renderer.rules;
+  md.renderer.rules.text = (...args) => String(text?.(...args)).replaceAll('{{', '&#123;&#123;');
+  md.core.ruler.after('inline', 'known_tags', ({ tokens, env }) => {
+    for (const { type, content } of tokens.flatMap((token) => token.children ?? [token])) {
+      const tag = type.startsWith('html_') && UNKNOWN_TAG.exec(content.replace(COMMENT, ''));
+      if (tag) {
+        throw new Error(`docs/${pageOf(env)}: a repository viewer may hide ${tag[0]}; put it in backticks`);
+      }
+    }
+  });
+}
