@@ -59,6 +59,7 @@ build() {
   mkdir -p "$dist.new"
   cp "$home/node/target/jofka-node.jar" "$dist.new/"
   cp -r "$home/node/target/libs" "$dist.new/libs"
+  [ ! -d "$home/.jofka/manual" ] || "$JAVA_HOME/bin/jar" --update --file "$dist.new/jofka-node.jar" -C "$home/.jofka" manual
   touch "$dist.new/stamp"
   rm -rf "$dist"
   mv "$dist.new" "$dist"
@@ -67,6 +68,13 @@ build() {
   say "Creating the startup cache ..."
   train >"$home/.jofka/train.log" 2>&1 ||
     say "note: the startup cache could not be created (see .jofka/train.log); the node starts without it"
+}
+
+# The next build of the node, and all later ones, contain these pages.
+build_manual() {
+  say "Building the manual ..."
+  "$home/site/build" "$home/.jofka/manual"
+  rm -f "$dist/stamp"
 }
 
 build_cli() {

@@ -19,13 +19,13 @@ import java.util.Optional;
 /**
  * Checks who callers are: by Basic authentication (RFC 7617) or a bearer token (RFC 6750), else by the session of a
  * browser, else by a certificate. Invalid credentials are rejected even where none are needed. If the node requires a
- * login, the only exceptions are health checks, descriptions of the API, and the console's files and login. The request's context
- * contains the {@link Login}. Thread-safe.
+ * login, the only exceptions are health checks, descriptions of the API, the manual, and the console's files and login. The
+ * request's context contains the {@link Login}. Thread-safe.
  */
 public final class AuthenticationFilter implements Filter {
     private static final System.Logger LOGGER = System.getLogger("io.jofka.rest");
     private static final List<String> PUBLIC =
-            List.of("/health", "/openapi", "/problems", "/console", "/api/v1/session");
+            List.of("/health", "/openapi", "/problems", "/console", "/docs", "/api/v1/session");
 
     private final Authenticator authenticator;
     private final Authorizer authorizer;

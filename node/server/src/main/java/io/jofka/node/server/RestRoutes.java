@@ -19,6 +19,7 @@ import io.jofka.node.rest.pages.ApiPageService;
 import io.jofka.node.rest.pages.ConsoleService;
 import io.jofka.node.rest.pages.DocumentService;
 import io.jofka.node.rest.pages.LandingService;
+import io.jofka.node.rest.pages.ManualService;
 import io.jofka.node.rest.pages.MetricsService;
 import io.jofka.node.rest.pages.ProblemsService;
 import io.jofka.node.rest.resource.BackgroundApplication;
@@ -87,6 +88,7 @@ public final class RestRoutes {
         ConsoleService console = new ConsoleService(platform.images());
         routing.register("/", new LandingService(platform.nodeId(), platform.version(), console))
                 .register("/console", console)
+                .register("/docs", new ManualService())
                 .register("/metrics", new MetricsService(metrics))
                 .register("/problems", new ProblemsService(jsonb))
                 .register("/openapi/ui", new ApiPageService())

@@ -77,7 +77,15 @@ final class UsersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/health", "/health/ready", "/openapi", "/problems", "/problems/unauthenticated"})
+    @ValueSource(
+            strings = {
+                "/health",
+                "/health/ready",
+                "/openapi",
+                "/problems",
+                "/problems/unauthenticated",
+                "/docs/index.html"
+            })
     void healthAndDescriptionsAreOpen(String path) {
         assertThat(node.get(path).statusCode(), is(200));
     }

@@ -1,8 +1,5 @@
 package io.jofka.node.rest.pages;
 
-import io.helidon.http.HeaderName;
-import io.helidon.http.HeaderNames;
-import io.helidon.http.Status;
 import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
 import io.helidon.webserver.http.ServerRequest;
@@ -12,7 +9,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.RelativeRoot;
-import io.jofka.node.rest.pages.ConsoleFiles.Content;
+import io.jofka.node.rest.pages.BundledFiles.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,24 +18,16 @@ import java.util.stream.Stream;
 
 /**
  * The web console at {@code /console/}. Any address that is not a file returns the page, which picks the screen for the
- * address. Files under {@code assets/} have a hash in their names and never change. Thread-safe.
+ * address. Thread-safe.
  */
 public final class ConsoleService implements HttpService {
     static final String ADDRESS = "/console/";
-
-    /** The console uses inline styles and loads small images from data URLs. */
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; "
-            + "img-src 'self' data:; font-src 'self'; manifest-src 'self'; base-uri 'none'; "
-            + "form-action 'none'; frame-ancestors 'none'; connect-src 'self'";
 
     /** Hosts that a content security policy can name; IPv6 addresses are not among them. */
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+");
 
     /** Keeps the header short in large clusters. */
     private static final int MAX_NODES = 50;
-
-    private static final String INDEX = "index.html";
-    private static final String ASSETS = "assets/";
 
     private static final String MISSING = """
         <h1>This node has no web console</h1>
@@ -47,7 +36,7 @@ public final class ConsoleService implements HttpService {
         <p>Everything that the console does can be done with the API: <a href="/openapi/ui">/openapi/ui</a>.</p>\
         """;
 
-    private final ConsoleFiles files = new ConsoleFiles();
+    private final BundledFiles files = new BundledFiles("console/");
     private final MetadataImages images;
 
     public ConsoleService(MetadataImages images) {
@@ -56,7 +45,7 @@ public final class ConsoleService implements HttpService {
 
     /** Whether this build contains the console. */
     boolean isInstalled() {
-        return files.find(INDEX).isPresent();
+        return files.find(BundledFiles.INDEX).isPresent();
     }
 
     @Override
@@ -66,18 +55,17 @@ public final class ConsoleService implements HttpService {
 
     private void get(ServerRequest request, ServerResponse response) {
         // A trailing slash makes no difference.
-        String path = request.prologue().uriPath().rawPath();
-        String name = path.length() > ADDRESS.length() ? path.substring(ADDRESS.length()) : "";
+        String name = BundledFiles.name(request, ADDRESS);
         Optional<Content> file = files.find(name);
-        if (file.isPresent() && name.equals(INDEX)) {
+        if (file.isPresent() && name.equals(BundledFiles.INDEX)) {
             page(request, response, file.get());
         } else if (file.isPresent()) {
-            send(request, response, file.get(), name.startsWith(ASSETS));
-        } else if (name.startsWith(ASSETS)) {
+            send(request, response, file.get());
+        } else if (name.startsWith(BundledFiles.ASSETS)) {
             throw new ProblemException(
                     Fault.NOT_FOUND, "The console has no file '" + Parameters.abbreviate(name) + "'.");
         } else {
-            files.find(INDEX)
+            files.find(BundledFiles.INDEX)
                     .ifPresentOrElse(
                             page -> page(request, response, page),
                             () -> HtmlPage.send(
@@ -96,25 +84,11 @@ public final class ConsoleService implements HttpService {
         String text = new String(page.plain(), StandardCharsets.UTF_8)
                 .replace("=\"./", console)
                 .replace("=\"" + ADDRESS, console);
-        Content placed = new Content(page.type(), text.getBytes(StandardCharsets.UTF_8), Optional.empty(), page.tag());
-        send(request, response, placed, false);
+        send(request, response, Content.of(page.type(), text.getBytes(StandardCharsets.UTF_8), false));
     }
 
-    private void send(ServerRequest request, ServerResponse response, Content content, boolean immutable) {
-        HtmlPage.addSecurityHeaders(response, POLICY + nodes(request.isSecure() ? "https" : "http"));
-        response.headers().add(HeaderNames.VARY, "Accept-Encoding");
-        response.header(HeaderNames.ETAG, content.tag());
-        response.header(HeaderNames.CACHE_CONTROL, immutable ? "public, max-age=31536000, immutable" : "no-cache");
-        if (has(request, HeaderNames.IF_NONE_MATCH, content.tag())) {
-            response.status(Status.NOT_MODIFIED_304).send();
-            return;
-        }
-        response.header(HeaderNames.CONTENT_TYPE, content.type());
-        Optional<byte[]> packed = content.gzip().filter(_ -> has(request, HeaderNames.ACCEPT_ENCODING, "gzip"));
-        if (packed.isPresent()) {
-            response.header(HeaderNames.CONTENT_ENCODING, "gzip");
-        }
-        response.send(packed.orElse(content.plain()));
+    private void send(ServerRequest request, ServerResponse response, Content content) {
+        content.send(request, response, BundledFiles.POLICY + nodes(request.isSecure() ? "https" : "http"));
     }
 
     /** The other nodes that the page may call. If this node fails, the page switches to one that is still running. */
@@ -125,12 +99,5 @@ public final class ConsoleService implements HttpService {
                 .filter(rest -> HOST.matcher(rest.host()).matches())
                 .map(rest -> " " + scheme + "://" + rest.host() + ":" + rest.port())
                 .collect(Collectors.joining());
-    }
-
-    private static boolean has(ServerRequest request, HeaderName header, String value) {
-        return request.headers()
-                .first(header)
-                .filter(given -> given.contains(value))
-                .isPresent();
     }
 }

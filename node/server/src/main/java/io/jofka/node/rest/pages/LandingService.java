@@ -23,6 +23,7 @@ public final class LandingService implements HttpService {
     public void routing(HttpRules rules) {
         String body = "<h1>Jofka</h1><p>Node " + nodeId + ", version " + HtmlPage.escape(version) + ".</p><ul>"
                 + link(ConsoleService.ADDRESS, "Web console")
+                + link(ManualService.ADDRESS, "Manual")
                 + link("/openapi/ui", "Interactive API documentation")
                 + link("/openapi", "OpenAPI document")
                 + link("/api/v1/topics", "Topics")

@@ -89,7 +89,9 @@ public final class ProblemsService implements HttpService {
                 + "</code><dt>HTTP status<dd>" + one.status() + "<dt>Kafka error code<dd>" + one.kafkaErrorCode()
                 + "<dt>Retriable<dd>" + (one.retriable() ? "Yes" : "No") + "<dt>Cause<dd>"
                 + HtmlPage.escape(one.cause()) + "<dt>Fix<dd>" + HtmlPage.escape(one.cure())
-                + "</dl><p><a href=\"" + RelativeRoot.of(request) + "problems\">All problems</a></p>";
+                + "</dl><p><a href=\"" + RelativeRoot.of(request) + "problems\">All problems</a> · <a href=\""
+                + RelativeRoot.of(request) + "docs/reference/problems.html#" + one.slug()
+                + "\">This problem in the manual</a></p>";
         HtmlPage.send(response, one.title(), body);
     }
 

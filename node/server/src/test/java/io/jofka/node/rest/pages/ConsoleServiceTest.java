@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The console's addresses, on files of the test class path in place of a built console. */
+/** The addresses of the console and the manual, on files of the test class path in place of the built ones. */
 class ConsoleServiceTest {
     @SuppressWarnings("NullAway.Init")
     private static RestNode node;
@@ -63,6 +63,8 @@ class ConsoleServiceTest {
             {"/openapi/ui/", "src=\"../../openapi/ui/start.js\""},
             {"/problems", "href=\"./problems/not-leader\""},
             {"/problems/not-leader", "href=\"../problems\""},
+            {"/problems/not-leader", "href=\"../docs/reference/problems.html#not-leader\""},
+            {"/docs/use/none.html", "href=\"../../docs/index.html\""},
             {"/", "href=\"openapi/ui\""},
         };
         for (String[] page : pages) {
@@ -75,6 +77,18 @@ class ConsoleServiceTest {
         String strange =
                 node.get("/console/live", "X-Forwarded-Prefix", "/\"><script>").body();
         assertThat(strange, containsString("src=\"../console/assets/main-1a2b.js\""));
+    }
+
+    @Test
+    void theManualBeginsAtItsIndexAndHasThePolicyOfTheConsole() {
+        assertThat(header(node.get("/docs"), "Location"), is("./docs/index.html"));
+        assertThat(header(node.get("/docs/"), "Location"), is("../docs/index.html"));
+        assertThat(header(node.get("/docs/", "X-Forwarded-Prefix", "/a"), "Location"), is("/a/docs/index.html"));
+        HttpResponse<String> page = node.get("/docs/index.html");
+        assertThat(page.body(), containsString("manual of the test"));
+        assertThat(header(page, "Content-Security-Policy"), is(BundledFiles.POLICY));
+        assertThat(header(page, "Cache-Control"), is("no-cache"));
+        assertThat(node.get("/docs/use/none.html").statusCode(), is(404));
     }
 
     /** The page asks them when its own node is gone; the policy of a page cannot change any more then. */
@@ -100,7 +114,7 @@ class ConsoleServiceTest {
         String outside = "beside-the-console.txt";
         assertThat(getClass().getClassLoader().getResource(outside), notNullValue());
         // routing rejects such a path before, so that no request shows this check
-        assertThat(new ConsoleFiles().find("../" + outside).isPresent(), is(false));
+        assertThat(new BundledFiles("console/").find("../" + outside).isPresent(), is(false));
         String page = "console of the test";
         for (String parent : new String[] {"../", "%2e%2e/", "..%2f", "/"}) {
             HttpResponse<String> screen = node.get("/console/" + parent + outside);
