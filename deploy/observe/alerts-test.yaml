@@ -4,6 +4,7 @@ evaluation_interval: 30s
 tests:
   - name: a node is down for more than a minute
     interval: 30s
+    external_labels: {jofka_url: 'https://example.com/jofka'}
     input_series:
       - {series: 'up{job="jofka", instance="a"}', values: '1 1 0x20'}
       - {series: 'up{job="jofka", instance="b"}', values: '1x8 0x20'}
@@ -15,6 +16,7 @@ tests:
           - exp_labels: {severity: warning, job: jofka, instance: a}
             exp_annotations:
               summary: Node a does not respond
+              runbook_url: https://example.com/jofka/docs/operate/troubleshooting.html#JofkaNodeDown
               description: Other nodes lead its partitions. Start it again before a second one fails.
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 5m, exp_samples: [{labels: '{alertname="JofkaNodeDown", instance="a"}', value: 1}]}
@@ -45,10 +47,12 @@ tests:
           - exp_labels: {severity: warning, job: jofka, node_id: "1"}
             exp_annotations:
               summary: Node 1 does not respond
+              runbook_url: http://localhost:8080/docs/operate/troubleshooting.html#JofkaNodeDown
               description: Other nodes lead its partitions. Start it again before a second one fails.
           - exp_labels: {severity: warning, job: jofka-2, instance: d}
             exp_annotations:
               summary: Node d does not respond
+              runbook_url: http://localhost:8080/docs/operate/troubleshooting.html#JofkaNodeDown
               description: Other nodes lead its partitions. Start it again before a second one fails.
 
   - name: all pods of a cluster have vanished, and those of another have new addresses

@@ -1,5 +1,6 @@
 # Alerts for Prometheus. The scrape job of a cluster is called "jofka", or begins with it: one job for each cluster.
 # alerts-test.yaml has a case for each: promtool test rules alerts-test.yaml
+# Each alert links to the manual on the node whose address is the external label jofka_url.
 groups:
   - name: jofka
     rules:
@@ -12,6 +13,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ or $labels.instance $labels.node_id }} does not respond"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaNodeDown'
           description: Other nodes lead its partitions. Start it again before a second one fails.
 
       - alert: JofkaClusterDown
@@ -22,6 +24,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No node of {{ $labels.job }} responds"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaClusterDown'
           description: The cluster is down, its pods are gone, or Prometheus cannot reach it or log in. No other alert can fire.
 
       - alert: JofkaNoActiveController
@@ -30,6 +33,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} has no active controller"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaNoActiveController'
           description: >-
             Most controllers are down or cannot reach each other. Partitions continue with their leaders, but no topic
             can be changed and no new leader elected. Start the controllers.
@@ -40,9 +44,9 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} have no leader"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPartitionsOffline'
           description: >-
-            They cannot be read or written. Start the nodes that have their in-sync replicas, or recover them as
-            docs/operate/operate.md shows.
+            They cannot be read or written. Start the nodes that have their in-sync replicas, or elect a leader.
 
       - alert: JofkaPartitionsUnderMinIsr
         expr: sum by (job) (jofka_partitions{state="under_min_isr"}) > 0
@@ -50,6 +54,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} reject writes with acks=all"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPartitionsUnderMinIsr'
           description: Fewer replicas are in sync than min.insync.replicas requires. Start the nodes that are down.
 
       - alert: JofkaPartitionsUnderReplicated
@@ -58,6 +63,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} have replicas that are not in sync"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPartitionsUnderReplicated'
           description: A node is down, or its disk or network is too slow to keep up.
 
       - alert: JofkaPartitionsWithOneReplica
@@ -66,6 +72,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} have only one replica"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPartitionsWithOneReplica'
           description: The loss of one disk destroys them. "jofka topic list" names them, "jofka topic replicate" adds replicas.
 
       - alert: JofkaCannotLoseNode
@@ -74,6 +81,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} nodes whose loss it would not survive"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaCannotLoseNode'
           description: The command "jofka node resilience" names the reasons, and with --repair it repairs the topics.
 
       - alert: JofkaVotersDifferFromSettings
@@ -82,6 +90,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The voters are not the controllers that {{ $labels.instance }} lists"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaVotersDifferFromSettings'
           description: Finish the change of controllers. Sent to that node, "jofka node resilience" names the difference.
 
       - alert: JofkaCertificateExpires
@@ -89,7 +98,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanize }} days"
-          description: Clients and other nodes will refuse it. Renew it as docs/operate/security.md shows.
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaCertificateExpires'
+          description: Clients and other nodes will refuse it. Renew it.
 
       - alert: JofkaDiskLow
         expr: jofka_disk_free_bytes / jofka_disk_total_bytes < 0.15
@@ -97,6 +107,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaDiskLow'
           description: A full disk rejects writes. Reduce the retention of large topics, move replicas or add space.
 
       - alert: JofkaDiskFullWithinADay
@@ -105,6 +116,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full within a day"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaDiskFullWithinADay'
           description: It fills as fast as in the last six hours. Check which topics grow, and their retention.
 
       - alert: JofkaDiskOffline
@@ -112,6 +124,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} accepts no more writes after a disk fault"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaDiskOffline'
           description: A write or flush failed. Replace the disk if necessary, and restart the node.
 
       - alert: JofkaDamageFound
@@ -119,6 +132,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has found damaged records"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaDamageFound'
           description: They are repaired from other replicas. Check the disk; the event log.damaged names the file.
 
       - alert: JofkaDamageNotRepaired
@@ -127,6 +141,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot repair damaged records"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaDamageNotRepaired'
           description: Start the other replicas. If none has the records, see docs/operate/damage.md.
 
       - alert: JofkaStoreUnavailable
@@ -135,6 +150,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use the object store"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaStoreUnavailable'
           description: Older records cannot be read, and the disks fill. The command "jofka tier status" says why.
 
       - alert: JofkaBackupOverdue
@@ -143,6 +159,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last complete backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaBackupOverdue'
           description: A restore would lose everything since. The command "jofka backup status" says why.
 
       - alert: JofkaLinkBehind
@@ -151,6 +168,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A copy in {{ $labels.job }} is {{ $value | humanizeDuration }} behind its source"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaLinkBehind'
           description: A failover would lose everything since. The command "jofka link status NAME" says why.
 
       - alert: JofkaLinkFailing
@@ -159,6 +177,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A link of {{ $labels.job }} cannot copy everything"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaLinkFailing'
           description: Schemas, ACLs or the offsets of groups may be out of date. The command "jofka link status NAME" says why.
 
       - alert: JofkaLinkStopped
@@ -167,6 +186,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} topics in {{ $labels.job }} do not follow their source"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaLinkStopped'
           description: They are stopped or skipped, and keep their records. The command "jofka link status NAME" says why.
 
       - alert: JofkaPromotedTopicWritten
@@ -175,6 +195,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The source of a link of {{ $labels.job }} has records that a promoted topic lacks"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPromotedTopicWritten'
           description: A producer has not moved, or a failover has left them behind. The command "jofka link status NAME" names the topics.
 
       - alert: JofkaUploadsOverdue
@@ -183,6 +204,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Uploads of {{ $labels.instance }} are {{ $value | humanizeDuration }} overdue"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaUploadsOverdue'
           description: Check "jofka tier status", jofka.tier.upload-rate, and transactions that stay open.
 
       - alert: JofkaUploadsFillDisk
@@ -191,6 +213,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has more bytes to upload than free disk space"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaUploadsFillDisk'
           description: Records stay on disk until they are uploaded. Repair the store, or raise jofka.tier.upload-rate.
 
       - alert: JofkaRemoteReadsFail
@@ -199,6 +222,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot read records from the object store"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaRemoteReadsFail'
           description: Consumers wait at these records. The event tier.read.failed names the object and the reason.
 
       - alert: JofkaObjectsDamaged
@@ -207,6 +231,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has found {{ $value }} missing or damaged objects"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaObjectsDamaged'
           description: The event tier.object.damaged names them. Restore them from a copy or an earlier version of the bucket.
 
       - alert: JofkaBalancingWaits
@@ -215,6 +240,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} planned moves of {{ $labels.job }} have not started"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaBalancingWaits'
           description: The balancer only proposes them, or waits for a node. See docs/operate/balancing.md.
 
       - alert: JofkaMovesKeepFailing
@@ -223,6 +249,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The balancer of {{ $labels.job }} keeps cancelling moves"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaMovesKeepFailing'
           description: The event balance.cancelled says why. Check the disk and network of the receiving node.
 
       - alert: JofkaRequestsRejected
@@ -231,6 +258,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejects requests at its limit of {{ $labels.limit }}"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaRequestsRejected'
           description: Clients get 429 or 503. Spread them over more nodes, or raise the limit (docs/reference/limits.md).
 
       - alert: JofkaTransactionHangs
@@ -238,6 +266,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} transactions of {{ $labels.job }} are open, and no coordinator will end them"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaTransactionHangs'
           description: >-
             Readers of committed records wait behind them. Decide whether to abort them as docs/internals/transactions.md shows.
 
@@ -247,6 +276,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot write the outcome of a transaction to all partitions"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaTransactionCannotEnd'
           description: >-
             Readers of committed records and the producer wait. A partition has no leader or too few in-sync replicas:
             start the nodes that are down.
@@ -260,6 +290,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} falls behind in {{ $labels.topic }}"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaGroupLagGrows'
           description: >-
             Its lag has grown for 15 minutes. Add consumers, up to the number of partitions, or delete the group if
             it is no longer used.
@@ -270,6 +301,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Queue {{ $labels.queue }} cannot go on"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaQueueBlocked'
           description: The command "jofka queue describe" says why.
 
       - alert: JofkaQueueHasDeadRecords
@@ -278,6 +310,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Queue {{ $labels.queue }} has dead records"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaQueueHasDeadRecords'
           description: Redrive or discard them. Until then, they can keep retention from deleting later records.
 
       - alert: JofkaQueueRecordsExpired
@@ -286,6 +319,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Records of queue {{ $labels.queue }} were deleted before they were done"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaQueueRecordsExpired'
           description: A topic was deleted or truncated, or the queue did not hold them. See queue.hold.records and queue.hold.dead.ms.
 
       - alert: JofkaPushFailing
@@ -294,6 +328,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The endpoint of queue {{ $labels.queue }} keeps failing"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaPushFailing'
           description: The command "jofka queue attempts" shows its responses.
 
       - alert: JofkaQueueWaits
@@ -302,6 +337,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Records of queue {{ $labels.queue }} wait for more than 15 minutes"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaQueueWaits'
           description: Start more workers, or check whether the queue is paused or its webhook fails.
 
       - alert: JofkaNodeRestarts
@@ -309,4 +345,5 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} restarted {{ $value }} times in 30 minutes"
+          runbook_url: '{{ or $externalLabels.jofka_url "http://localhost:8080" }}/docs/operate/troubleshooting.html#JofkaNodeRestarts'
           description: The last lines of its log before each start say why.

@@ -1,10 +1,11 @@
-import { IconApi, IconMenu2, IconMoon, IconSearch, IconSun, IconSunMoon } from '@tabler/icons-react';
+import { IconApi, IconBook, IconMenu2, IconMoon, IconSearch, IconSun, IconSunMoon } from '@tabler/icons-react';
 import { Link, Outlet, useLocation } from '@tanstack/react-router';
 import { Fragment, useCallback, useEffect, useState } from 'react';
 import { useLogin } from '../api/login';
 import { useMissingRight } from '../api/right';
 import { root } from '../api/root';
 import { startFeed, WATCH } from '../live/feed';
+import { ManualLink } from '../ui/ManualLink';
 import { Account } from './Account';
 import { CommandPalette } from './CommandPalette';
 import { Connection } from './Connection';
@@ -14,7 +15,7 @@ import { mainScreens, screens } from './screens';
 import { useShortcuts } from './shortcuts';
 import { ShortcutsHelp } from './ShortcutsHelp';
 import { setTheme, useTheme } from './theme';
-import { titleOf } from './titles';
+import { partsOf, titleOf } from './titles';
 
 export function Shell() {
   const [open, setOpen] = useState<'palette' | 'help'>();
@@ -29,6 +30,7 @@ export function Shell() {
   useEffect(() => {
     document.title = titleOf(path);
   }, [path]);
+  const { manual } = screens.find(({ to }) => to === `/${partsOf(path)[0]}`) ?? screens[0];
   return (
     <div className="shell">
       <header className="top">
@@ -44,6 +46,7 @@ export function Shell() {
         <div className="push bar">
           <Connection />
           <Account />
+          <ManualLink page={manual} label="Help for this screen" className="button plain icon" />
           <ThemeButton />
         </div>
       </header>
@@ -57,6 +60,10 @@ export function Shell() {
             </Link>
           </Fragment>
         ))}
+        <a href={`${root}/docs/`}>
+          <IconBook size={18} stroke={1.7} aria-hidden />
+          Manual
+        </a>
         <a href={`${root}/openapi/ui`}>
           <IconApi size={18} stroke={1.7} aria-hidden />
           REST API

@@ -1,5 +1,6 @@
 import {
   IconApi,
+  IconBook,
   IconKeyboard,
   IconLayoutList,
   IconMoon,
@@ -58,6 +59,7 @@ export function usePaletteEntries(text: string, help: () => void): Entry[] {
     { kind: 'Action', name: 'Use dark theme', icon: IconMoon, go: () => setTheme('dark') },
     { kind: 'Action', name: 'Use light theme', icon: IconMoon, go: () => setTheme('light') },
     { kind: 'Help', name: 'Keyboard shortcuts', icon: IconKeyboard, go: help },
+    { kind: 'Help', name: 'Manual', icon: IconBook, go: () => location.assign(`${root}/docs/`) },
     { kind: 'Help', name: 'REST API', icon: IconApi, go: () => location.assign(`${root}/openapi/ui`) },
   ];
   // Results for the previous text stay until the node responds. Filter them, so that Enter does not open one.

@@ -1,12 +1,14 @@
 import { root } from '../api/root';
 
+/** The parts of a path below the console: the screen, and what it shows. */
+export function partsOf(path: string): string[] {
+  const own = `${root}/console`;
+  return (path.startsWith(own) ? path.slice(own.length) : path).split('/').filter(Boolean);
+}
+
 /** Title of the browser tab. The name of the resource comes first, because tabs are narrow. */
 export function titleOf(path: string): string {
-  const own = `${root}/console`;
-  const [screen = 'live', thing] = (path.startsWith(own) ? path.slice(own.length) : path)
-    .split('/')
-    .filter(Boolean)
-    .map(decodeURIComponent);
+  const [screen = 'live', thing] = partsOf(path).map(decodeURIComponent);
   const name =
     screen === 'live'
       ? 'Home'

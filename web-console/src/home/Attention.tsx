@@ -1,6 +1,7 @@
 import { IconAlertOctagon, IconAlertTriangle, IconChevronRight, IconInfoCircle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
+import { ManualLink } from '../ui/ManualLink';
 import { Panel } from '../ui/Panel';
 import type { Finding } from './findings';
 import { useFindings } from './useFindings';
@@ -37,7 +38,7 @@ export function Attention() {
   );
 }
 
-function Line({ finding: { level, subject, text, link } }: { finding: Finding }) {
+function Line({ finding: { level, subject, text, link, manual } }: { finding: Finding }) {
   const Icon = icons[level];
   return (
     <li className={level}>
@@ -48,6 +49,7 @@ function Line({ finding: { level, subject, text, link } }: { finding: Finding })
         </span>
         <IconChevronRight size={16} aria-hidden />
       </Link>
+      <ManualLink page={manual} label="Read about this in the manual" className="help" />
     </li>
   );
 }

@@ -11,6 +11,8 @@ export interface Finding {
   text: string;
   /** The page that resolves it. */
   link: LinkOptions;
+  /** The page of the manual that explains it. */
+  manual: string;
 }
 
 const MINUTE_MS = 60_000;
@@ -45,6 +47,7 @@ export function groupFindings(groups: Schema['Group'][]): Finding[] {
       subject: `Group ${group}`,
       text: `is ${age(lagSeconds * 1000)} behind, with ${plural(lagRecords, 'unread record')}${members === 0 ? ' and no members' : ''}.`,
       link: { to: '/groups/$group', params: { group } },
+      manual: 'operate/troubleshooting.html#JofkaGroupLagGrows',
     }));
 }
 
@@ -56,6 +59,7 @@ export function queueFindings(queues: Schema['QueueInfo'][]): Finding[] {
         subject: `Queue ${name}`,
         text,
         link: { to: '/queues/$queue', params: { queue: name }, search: { state } },
+        manual: 'use/queues.html',
       },
     ];
     const isFailing = push !== undefined && push.state !== 'active' && push.state !== 'throttled';
@@ -85,6 +89,7 @@ export function rejectionFindings(events: readonly Schema['Event'][], now: numbe
     subject: `Topic ${details?.topic}`,
     text: sentence.replace(/^Topic \S+ /, '').replace(/^rejected records/, `$& ${age(now - Date.parse(at))} ago`),
     link: { to: '/topics/$topic/schemas', params: { topic: String(details?.topic) } },
+    manual: 'use/schemas.html',
   }));
 }
 
@@ -92,22 +97,38 @@ export function nodeFindings({ nodes, offline, underReplicated }: Schema['Metric
   const findings = nodes.flatMap(({ node, answers, fenced, load }): Finding[] => {
     const about = { subject: `Node ${node}`, link: { to: '/nodes/$node', params: { node: String(node) } } } as const;
     if (!answers || fenced) {
-      return [{ ...about, level: 'urgent', text: 'is offline.' }];
+      return [{ ...about, level: 'urgent', text: 'is offline.', manual: 'operate/failures.html' }];
     }
     const { diskUsedBytes = 0, diskTotalBytes = 0 } = load ?? {};
     const free = diskTotalBytes > 0 ? 1 - diskUsedBytes / diskTotalBytes : 1;
     const text = `has a disk that is ${Math.floor(100 * (1 - free))} % full, with ${bytes(diskTotalBytes - diskUsedBytes)} left.`;
-    return free < LOW_DISK ? [{ ...about, level: free < FULL_DISK ? 'urgent' : 'warning', text }] : [];
+    return free < LOW_DISK
+      ? [
+          {
+            ...about,
+            level: free < FULL_DISK ? 'urgent' : 'warning',
+            text,
+            manual: 'operate/troubleshooting.html#JofkaDiskLow',
+          },
+        ]
+      : [];
   });
   const link = { to: '/topics', search: { sort: 'health' } } as const;
   if (offline > 0) {
-    findings.push({ level: 'urgent', subject: 'Partitions', text: `without a leader: ${groupDigits(offline)}.`, link });
+    findings.push({
+      level: 'urgent',
+      subject: 'Partitions',
+      text: `without a leader: ${groupDigits(offline)}.`,
+      link,
+      manual: 'operate/troubleshooting.html#JofkaPartitionsOffline',
+    });
   } else if (underReplicated > 0) {
     findings.push({
       level: 'warning',
       subject: 'Partitions',
       text: `with replicas that are not in sync: ${groupDigits(underReplicated)}.`,
       link,
+      manual: 'operate/troubleshooting.html#JofkaPartitionsUnderReplicated',
     });
   }
   return findings;
@@ -116,7 +137,15 @@ export function nodeFindings({ nodes, offline, underReplicated }: Schema['Metric
 export function resilienceFindings({ hasQuorum, survivesAnyNode, summary, domains }: Schema['Resilience']): Finding[] {
   // A single-node cluster obviously cannot survive a node failure, so that needs no warning.
   const level = !hasQuorum ? 'urgent' : survivesAnyNode || domains.length <= 1 ? 'fact' : 'warning';
-  return [{ level, subject: 'Loss of a node:', text: summary, link: { to: '/nodes' } }];
+  return [
+    {
+      level,
+      subject: 'Loss of a node:',
+      text: summary,
+      link: { to: '/nodes' },
+      manual: 'operate/troubleshooting.html#JofkaCannotLoseNode',
+    },
+  ];
 }
 
 export function backupFindings({ lastBackupAt, intervalMs, problem }: Schema['BackupStatus'], now: number): Finding[] {
@@ -130,6 +159,7 @@ export function backupFindings({ lastBackupAt, intervalMs, problem }: Schema['Ba
       subject: 'Backups:',
       text: `${text} ${problem ?? ''}`.trim(),
       link: { to: '/nodes' },
+      manual: 'operate/backup.html',
     },
   ];
 }
