@@ -6,8 +6,17 @@ const COMMENT = /<!--.*?-->/gs;
 const UNKNOWN_TAG = /<(?!\/?(a|br|details|kbd|sub|summary|sup)[\s/>])[^>]*>/;
 
 export function plain(md: MarkdownRenderer) {
-  const { text } = md.renderer.rules;
-  md.renderer.rules.text = (...args) => String(text?.(...args)).replaceAll('{{', '&#123;&#123;');
+  for (const type of ['text', 'code_inline']) {
+    const render = md.renderer.rules[type];
+    md.renderer.rules[type] = (...args) => String(render?.(...args)).replaceAll('{{', '&#123;&#123;');
+  }
+  // VitePress escapes, styles and scrolls only fenced blocks
+  md.core.ruler.after('block', 'indented_blocks', ({ tokens }) => {
+    for (const token of tokens.filter(({ type }) => type === 'code_block')) {
+      token.type = 'fence';
+      token.info = 'text';
+    }
+  });
   md.core.ruler.after('inline', 'known_tags', ({ tokens, env }) => {
     for (const { type, content } of tokens.flatMap((token) => token.children ?? [token])) {
       const tag = type.startsWith('html_') && UNKNOWN_TAG.exec(content.replace(COMMENT, ''));

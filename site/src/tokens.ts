@@ -10,7 +10,7 @@ export function textOf(token: Token | undefined): string {
   if (token?.type === 'softbreak') {
     return ' ';
   }
-  return token && ['text', 'code_inline', 'fence', 'code_block'].includes(token.type) ? token.content : '';
+  return token && ['text', 'code_inline', 'fence'].includes(token.type) ? token.content : '';
 }
 
 /** The anchors that a token also has in a repository viewer: that of a heading, and each `<a id="...">`. */
