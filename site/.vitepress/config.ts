@@ -38,7 +38,6 @@ export default defineConfig({
   themeConfig: {
     logo: { src: icon, alt: '' },
     siteTitle: 'Jofka manual',
-    nav: [{ text: 'Console', link: '/../console/', target: '_self' }],
     sidebar: sidebar(),
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: false, miniSearch } },

@@ -49,7 +49,7 @@ function Line({ finding: { level, subject, text, link, manual } }: { finding: Fi
         </span>
         <IconChevronRight size={16} aria-hidden />
       </Link>
-      <ManualLink page={manual} label="Read about this in the manual" className="help" />
+      <ManualLink page={manual} label="Explanation in the manual" className="help" />
     </li>
   );
 }
