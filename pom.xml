@@ -30,6 +30,7 @@
     <module>sdk-java/examples</module>
     <module>node/parent</module>
     <module>node/storage</module>
+    <module>node/tls</module>
     <module>node/cluster</module>
     <module>node/broker</module>
     <module>node/server</module>

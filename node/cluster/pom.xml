@@ -9,6 +9,7 @@
   <description>The metadata, its Raft quorum, and the network between nodes.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-storage</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-tls</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-http2</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-grpc</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
@@ -31,6 +32,7 @@
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-storage</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-tls</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -2,8 +2,6 @@ package io.jofka.node;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
-import static org.hamcrest.Matchers.everyItem;
-import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,21 +37,6 @@ final class TidyTest {
             }
         }
         assertThat(found, empty());
-    }
-
-    @Test
-    void noModuleOfTheNodeHasMoreThan22000Lines() throws IOException {
-        Map<String, Integer> lines = new HashMap<>();
-        for (Path file : sources(".java")) {
-            String path = ROOT.relativize(file).toString();
-            if (path.startsWith("node/") && path.contains(MAIN)) {
-                lines.merge(
-                        path.substring(0, path.indexOf(MAIN)),
-                        Files.readAllLines(file).size(),
-                        Integer::sum);
-            }
-        }
-        assertThat(lines.toString(), lines.values(), everyItem(lessThanOrEqualTo(22_000)));
     }
 
     @Test

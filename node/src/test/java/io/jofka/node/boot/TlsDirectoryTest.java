@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.TestKeys;
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import java.io.IOException;
 import java.nio.file.Files;

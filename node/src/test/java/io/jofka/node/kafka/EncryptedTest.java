@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.records.kafka.PlainData;
 import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.TestKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.common.DeferredWork;
 import io.jofka.node.records.kafka.PlainData;
-import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.TestKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.SystemClock;
-import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.TestKeys;
 import io.jofka.node.tls.BadKeys;
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import io.jofka.node.tls.NodeKeys;

@@ -8,7 +8,7 @@ import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.ExternalAuthentication;
 import io.jofka.node.security.MemoryUsers;
-import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.TestKeys;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import io.jofka.node.server.TestPlatform;

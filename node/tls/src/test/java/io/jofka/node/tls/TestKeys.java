@@ -1,4 +1,4 @@
-package io.jofka.node.security;
+package io.jofka.node.tls;
 
 import io.jofka.node.tls.BadKeys;
 import io.jofka.node.tls.CertificateIssuer;

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.security.TestKeys;
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import java.io.ByteArrayOutputStream;
 import java.security.KeyPair;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.security;
-
-import org.jspecify.annotations.NullMarked;
