@@ -11,6 +11,7 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-admin</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-links</artifactId><version>${project.version}</version></dependency>
   </dependencies>
   <profiles>
     <profile>

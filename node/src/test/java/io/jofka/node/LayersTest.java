@@ -14,6 +14,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.jofka.node.metadata.BackupPins;
+import io.jofka.node.metadata.FeatureRules;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +53,7 @@ final class LayersTest {
             "transactions.machine",
             "queues.machine",
             "links.machine",
+            "tier.machine",
             "registry.machine");
 
     private static final String[] EDGES = packages(
@@ -124,6 +130,16 @@ final class LayersTest {
             .orShould()
             .callMethod(System.class, "nanoTime");
 
+    /** A decision that needs the rows of a feature belongs into its {@link FeatureRules}. */
+    static final ArchRule DECISIONS_READ_NO_ROWS = noClasses()
+            .that()
+            .resideInAPackage(ROOT + "metadata.decide")
+            .should()
+            .callMethod(FeatureTable.class, "rows")
+            .orShould()
+            .dependOnClassesThat()
+            .belongToAnyOf(TierTables.class, BackupPins.class, RemoteLog.class);
+
     static final ArchRule ONLY_STORAGE_OPENS_FILES = noClasses()
             .that()
             .resideOutsideOfPackages(
@@ -176,6 +192,7 @@ final class LayersTest {
                 NO_CYCLES,
                 NO_CYCLES_OF_SUBPACKAGES,
                 MACHINES_ARE_PURE,
+                DECISIONS_READ_NO_ROWS,
                 ONLY_STORAGE_OPENS_FILES,
                 ONLY_SNAPSHOTS_KNOW_H2,
                 ONLY_KAFKA_AND_CONSENSUS_KNOW_KAFKA,

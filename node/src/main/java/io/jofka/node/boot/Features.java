@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.observe.Observe;
 import io.jofka.node.rest.resource.SessionResource;
 import io.jofka.node.server.FeatureType;
@@ -18,6 +19,8 @@ final class Features {
             io.jofka.node.proxy.RestProxy.TYPE,
             io.jofka.node.tier.Tier.TYPE,
             io.jofka.node.links.Links.TYPE);
+
+    static final List<FeatureRules> RULES = ALL.stream().map(FeatureType::rules).toList();
 
     private Features() {}
 

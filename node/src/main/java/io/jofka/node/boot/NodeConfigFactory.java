@@ -84,7 +84,8 @@ final class NodeConfigFactory {
                 settings.number("jofka.controller.snapshot-interval"),
                 base.producerIdBlock(),
                 cluster.isAlone(raft.nodeId()) ? base.startTimeoutMs() : CLUSTER_START_MS,
-                heartbeats(settings));
+                heartbeats(settings),
+                Features.RULES);
     }
 
     static HeartbeatConfig heartbeats(Settings settings) {

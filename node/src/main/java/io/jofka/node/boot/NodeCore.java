@@ -19,7 +19,6 @@ import io.jofka.node.common.RandomSource;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.consensus.KafkaRaftMetadataLog;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.demo.DemoLoads;
 import io.jofka.node.groups.Groups;
@@ -270,17 +269,7 @@ final class NodeCore implements AutoCloseable {
         return new Platform(
                 node,
                 Version.text(),
-                new MetadataServices(
-                        metadata.images(),
-                        metadata.configs(),
-                        new OpeningTopicAdmin(metadata.topics(), broker),
-                        metadata.cluster(),
-                        metadata.quorum(),
-                        metadata.access(),
-                        metadata.tables(),
-                        metadata.remoteCommits(),
-                        metadata.restoreSteps(),
-                        metadata.history()),
+                metadata.services(new OpeningTopicAdmin(metadata.topics(), broker)),
                 partitions.withProduce(live.withTrafficMetering(partitions.produce())),
                 partitions.produce(),
                 broker.producerIds(),

@@ -12,8 +12,8 @@ import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.tls.TestKeys;
 import io.jofka.node.security.TestTokens;
+import io.jofka.node.tls.TestKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

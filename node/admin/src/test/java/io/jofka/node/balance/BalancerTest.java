@@ -221,9 +221,9 @@ final class BalancerTest {
 
     @Test
     void aBrokerGetsTieredPartitionsOnlyWhenItsStoreIsReady() {
-        kit.run(new MetadataCommand.ChangeTable(
-                TierTables.STATE, 0, Map.of(TierTables.GENERATION, Optional.of(ByteString.copyFromUtf8("g")))));
-        cluster.configure("t", "remote.storage.enable", "true");
+        Optional<ByteString> one = Optional.of(ByteString.copyFromUtf8("1"));
+        String topic = TierTables.TOPIC + kit.image.topic("t").orElseThrow().id();
+        kit.run(new MetadataCommand.ChangeTable(TierTables.STATE, 0, Map.of(TierTables.GENERATION, one, topic, one)));
         cluster.withoutStore.add(4);
         waits(200, "Node 4 gets no tiered partitions");
         cluster.withoutStore.clear();

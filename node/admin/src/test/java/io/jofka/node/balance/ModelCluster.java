@@ -13,6 +13,7 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.Move;
@@ -20,6 +21,7 @@ import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.sim.SimulatedClock;
@@ -45,7 +47,15 @@ import java.util.stream.Collectors;
 final class ModelCluster implements BalancedCluster {
     static final BalanceConfig CONFIG = new BalanceConfig("default", 30_000, 900_000, 1 << 20, 90);
 
-    final MachineFixture kit = new MachineFixture().nodes(0);
+    /** Tests write the rows of tiered topics themselves. */
+    private static final FeatureRules NO_TIER_RULES = new FeatureRules() {
+        @Override
+        public String table() {
+            return TierTables.STATE;
+        }
+    };
+
+    final MachineFixture kit = new MachineFixture(NO_TIER_RULES).nodes(0);
     final List<String> events = new ArrayList<>();
     final Set<Integer> withoutStore = new HashSet<>();
 

@@ -79,7 +79,9 @@ final class InternalTopicTest {
     /** Decides at once; by default topics get more replicas than there are nodes. */
     private static final class Controller implements TopicAdmin {
         private final MetadataMachine machine = new MetadataMachine(
-                MetadataLimits.defaults(), new EffectiveConfigs(1, Map.of("default.replication.factor", "3")));
+                MetadataLimits.defaults(),
+                new EffectiveConfigs(1, Map.of("default.replication.factor", "3")),
+                List.of());
         private MetadataImage image = MetadataImage.empty();
 
         <A> A decide(MetadataCommand<A> command, boolean validateOnly) {

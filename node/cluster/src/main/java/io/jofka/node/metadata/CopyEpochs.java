@@ -26,6 +26,12 @@ public final class CopyEpochs {
         return epoch + (epoch > LINKED ? 2 : 1);
     }
 
+    /** The partition in its next epoch, in which a copy is writable and a writable partition is a copy. */
+    public static PartitionImage switched(PartitionImage old) {
+        int epoch = old.leaderEpoch();
+        return old.inEpoch(isCopy(epoch) ? asWritable(epoch) : asCopy(epoch));
+    }
+
     /** The first epoch from this one on in which the partition is a copy. */
     public static int asCopy(int epoch) {
         return isCopy(epoch) ? epoch : Math.max(epoch, LINKED) + 1;

@@ -2,8 +2,11 @@ package io.jofka.node.metadata;
 
 import io.jofka.node.metadata.EffectiveConfig.Setting;
 import io.jofka.node.metadata.EffectiveConfig.Source;
+import io.jofka.node.metadata.config.ClientMetricsConfigs;
 import io.jofka.node.metadata.config.ConfigCheck;
 import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.ConfigTable;
+import io.jofka.node.metadata.config.GroupConfigs;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.metadata.config.StartKeys;
@@ -30,11 +33,32 @@ public final class EffectiveConfigs {
 
     private final String nodeId;
     private final Map<String, String> startValues;
+    private final ConfigTable groupKeys;
 
     /** @param startValues keys of {@link NodeConfigKeys} and {@link StartKeys} that were set at the start; valid */
     public EffectiveConfigs(int nodeId, Map<String, String> startValues) {
-        this.nodeId = Integer.toString(nodeId);
+        this(Integer.toString(nodeId), startValues, GroupConfigs.table());
+    }
+
+    private EffectiveConfigs(String nodeId, Map<String, String> startValues, ConfigTable groupKeys) {
+        this.nodeId = nodeId;
         this.startValues = Map.copyOf(startValues);
+        this.groupKeys = groupKeys;
+    }
+
+    /** Also knows the keys of these features. */
+    public EffectiveConfigs with(List<FeatureRules> features) {
+        return new EffectiveConfigs(
+                nodeId,
+                startValues,
+                GroupConfigs.with(features.stream().flatMap(feature -> feature.groupKeys().stream())));
+    }
+
+    public ConfigTable table(NamedConfigs kind) {
+        return switch (kind) {
+            case GROUP -> groupKeys;
+            case CLIENT_METRICS -> ClientMetricsConfigs.table();
+        };
     }
 
     /** All keys of a topic, in the order of the table. */
@@ -83,7 +107,7 @@ public final class EffectiveConfigs {
     /** All keys of a resource that is neither a topic nor a node. */
     public List<EffectiveConfig> named(ClusterImage image, NamedConfigs kind, String name) {
         List<EffectiveConfig> all = new ArrayList<>();
-        for (ConfigKey key : kind.table().keys()) {
+        for (ConfigKey key : table(kind).keys()) {
             List<Setting> settings = new ArrayList<>();
             add(settings, key.name(), image.nodeConfigs(kind.key(name)), kind.source());
             addNodeSettings(settings, image, key.nodeKey(), nodeId);

@@ -21,6 +21,9 @@ public record FeatureTable(long revision, TreePMap<String, ByteString> rows, lon
     /** Limit of one change of that table, in the measure of {@link #size}. */
     public static final long MAX_SCHEMAS_CHANGE_BYTES = 6L << 20;
 
+    /** The table with the links and their topics. */
+    public static final String LINKS = "links";
+
     private static final int ROW_BYTES = 100;
 
     /** @param changes an empty value removes its row */

@@ -1,8 +1,5 @@
 package io.jofka.node.metadata;
 
-import io.jofka.node.metadata.config.ClientMetricsConfigs;
-import io.jofka.node.metadata.config.ConfigTable;
-import io.jofka.node.metadata.config.GroupConfigs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,13 +79,6 @@ public enum NamedConfigs {
         return image.allNodeConfigs().keySet().stream()
                 .filter(key -> !key.startsWith(BalanceState.NAME))
                 .count();
-    }
-
-    public ConfigTable table() {
-        return switch (this) {
-            case GROUP -> GroupConfigs.table();
-            case CLIENT_METRICS -> ClientMetricsConfigs.table();
-        };
     }
 
     EffectiveConfig.Source source() {

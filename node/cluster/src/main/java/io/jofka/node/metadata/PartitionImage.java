@@ -37,6 +37,11 @@ public record PartitionImage(
                 : replicas.stream().filter(node -> !removing.contains(node)).toList();
     }
 
+    public PartitionImage inEpoch(int epoch) {
+        return new PartitionImage(
+                partition, replicas, isr, eligible, leader, epoch, partitionEpoch + 1, adding, removing);
+    }
+
     public boolean isMoving() {
         return !adding.isEmpty() || !removing.isEmpty();
     }

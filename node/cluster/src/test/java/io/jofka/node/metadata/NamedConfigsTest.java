@@ -61,7 +61,6 @@ final class NamedConfigsTest {
     @CsvSource({
         "group:g, consumer.heartbeat.interval.ms, 99",
         "group:g, consumer.session.timeout.ms, 5999",
-        "group:g, share.auto.offset.reset, by_duration:P",
         "group:g, retention.ms, 1000",
         "client-metrics:m, interval.ms, 99",
         "client-metrics:m, match, client_id",

@@ -11,6 +11,8 @@ import io.jofka.node.links.copy.Copier;
 import io.jofka.node.links.copy.CopyContext;
 import io.jofka.node.links.kafka.Sources;
 import io.jofka.node.links.machine.CompactionLimit;
+import io.jofka.node.links.machine.LinkRules;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.rest.LinksResource;
@@ -23,7 +25,7 @@ import io.jofka.node.links.sync.LinkSync;
 import io.jofka.node.links.sync.NodeReports;
 import io.jofka.node.links.sync.UnknownSchemas;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.Registry;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
@@ -60,6 +62,7 @@ public final class Links implements NodeFeature {
                             60_000,
                             "How often a link copies new topics, settings, ACLs and the offsets of groups.")),
             List.of(LinksResource.class),
+            new LinkRules(),
             Links::new);
 
     private record Running(Copier copier, LinkSync sync) {}
@@ -139,12 +142,12 @@ public final class Links implements NodeFeature {
         return copy(image, partition)
                 .map(copy -> LinkRows.isPromoting(image, copy.row().getLink(), nowMs)
                         ? new Rejected(Fault.LEADER_NOT_AVAILABLE, "Topic '" + copy.name() + "' is being promoted.")
-                        : new Rejected(Fault.POLICY_VIOLATION, LinkTables.readOnly(copy.name(), copy.row()) + "."));
+                        : new Rejected(Fault.POLICY_VIOLATION, LinkedTopics.readOnly(copy.name(), copy.row()) + "."));
     }
 
     private static Optional<TopicCopy> copy(ClusterImage image, TopicPartition partition) {
         var found = image.topic(partition.topicId());
-        return found.flatMap(topic -> LinkTables.copy(image, topic).map(row -> new TopicCopy(topic, row)));
+        return found.flatMap(topic -> LinkedTopics.copy(image, topic).map(row -> new TopicCopy(topic, row)));
     }
 
     private long compactionLimit(TopicPartition partition, long end) {
@@ -172,8 +175,8 @@ public final class Links implements NodeFeature {
     @Override
     public void start() {
         platform.images().onChange((before, after) -> {
-            long revision = before.table(LinkTables.STATE).revision();
-            if (revision != after.table(LinkTables.STATE).revision()) {
+            long revision = before.table(FeatureTable.LINKS).revision();
+            if (revision != after.table(FeatureTable.LINKS).revision()) {
                 run(LinkRows.links(after).stream().map(LinkRow::getName).collect(Collectors.toSet()));
             }
         });

@@ -6,6 +6,7 @@ import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.kafka.ShareApis;
+import io.jofka.node.queues.machine.QueueConfigs;
 import io.jofka.node.queues.push.Destinations;
 import io.jofka.node.queues.push.PushWorkers;
 import io.jofka.node.queues.rest.QueuesResource;
@@ -51,6 +52,7 @@ public final class Queues implements NodeFeature {
                                     "Private, loopback and link-local address ranges (CIDR) to which queues may push, separated by commas.")
                             .checkedBy(Destinations::networksFault)),
             List.of(QueuesResource.class),
+            new QueueConfigs(),
             Queues::new);
 
     private final QueueCoordination coordination;

@@ -22,6 +22,7 @@ import io.jofka.node.tier.backup.ClientCuts;
 import io.jofka.node.tier.backup.Cuts;
 import io.jofka.node.tier.backup.RetainingStore;
 import io.jofka.node.tier.folder.Transfers;
+import io.jofka.node.tier.machine.TierRules;
 import io.jofka.node.tier.read.RebuiltManifests;
 import io.jofka.node.tier.read.StoreReads;
 import io.jofka.node.tier.restore.BackupCatalog;
@@ -63,8 +64,8 @@ import java.util.stream.Stream;
 
 /** Tiered storage and backups. Its threads start once the cluster has a store. */
 public final class Tier implements NodeFeature {
-    public static final FeatureType TYPE =
-            new FeatureType(TierSettings.ALL, List.of(BackupsResource.class, TierResource.class), Tier::new);
+    public static final FeatureType TYPE = new FeatureType(
+            TierSettings.ALL, List.of(BackupsResource.class, TierResource.class), new TierRules(), Tier::new);
 
     private static final System.Logger LOGGER = System.getLogger(Tier.class.getName());
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);

@@ -1,12 +1,8 @@
 package io.jofka.node.tls;
 
-import io.jofka.node.tls.BadKeys;
-import io.jofka.node.tls.CertificateIssuer;
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import io.jofka.node.tls.CertificateIssuer.Names;
 import io.jofka.node.tls.CertificateIssuer.Validity;
-import io.jofka.node.tls.NodeKeys;
-import io.jofka.node.tls.ReloadableKeys;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

@@ -18,8 +18,8 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.config.ClientMetricsConfigs;
 import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.GroupConfigs;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
-import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.security.ModeChange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ record IncrementalAlterConfigsHandler(
             return true;
         }
         Stream<String> written = resource.configs().stream()
-                .filter(config -> config.name().equals(QueueConfigs.DEAD_LETTER_TOPIC.name()))
+                .filter(config -> config.name().equals(GroupConfigs.DEAD_LETTER_TOPIC))
                 .flatMap(config -> Stream.ofNullable(config.value()).map(String::strip))
                 .filter(topic -> !topic.isEmpty());
         return ConfigAccess.permitsAll(call, AclOperation.WRITE, written)

@@ -33,7 +33,7 @@ final class IdealController extends ReplicaController {
     private static final long MS = ReplicaWorld.MS;
 
     private final MetadataMachine machine =
-            new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(1, Map.of()));
+            new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(1, Map.of()), world.rules);
     private final NodeWatch watch = new NodeWatch(300 * MS);
 
     IdealController(ReplicaWorld world, int partitions) {

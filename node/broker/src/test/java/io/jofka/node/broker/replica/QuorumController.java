@@ -208,7 +208,7 @@ final class QuorumController extends ReplicaController implements SimulatedContr
                 controllers.net(node.id),
                 node,
                 (nanos, what) -> node.schedule(incarnation, nanos, what),
-                300 + world.random.nextInt(3_000));
+                new SimulatedPlane.Setup(300 + world.random.nextInt(3_000), world.rules));
         if (world.planted == ReplicaWorld.Planted.STALE_EPOCHS_ACCEPTED) {
             plane.acceptStaleEpochs();
         }

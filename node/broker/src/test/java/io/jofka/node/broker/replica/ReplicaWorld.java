@@ -4,9 +4,11 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.broker.TransactionAdmission.Response;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.storage.Log;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -114,6 +116,7 @@ public final class ReplicaWorld {
     public final ReplicaController controller;
     public final ReplicaChecks checks;
     final Optional<ReplicaFeature> feature;
+    final List<FeatureRules> rules;
     /** Whether the topic is {@code durability=forced}. */
     final boolean forced;
 
@@ -146,7 +149,7 @@ public final class ReplicaWorld {
     }
 
     public ReplicaWorld(long seed, Planted planted, boolean quorum, boolean hasDamage) {
-        this(seed, planted, quorum, hasDamage, _ -> Optional.empty());
+        this(seed, planted, quorum, hasDamage, List.of(), _ -> Optional.empty());
     }
 
     ReplicaWorld(
@@ -154,7 +157,9 @@ public final class ReplicaWorld {
             Planted planted,
             boolean quorum,
             boolean hasDamage,
+            List<FeatureRules> rules,
             Function<ReplicaWorld, Optional<ReplicaFeature>> features) {
+        this.rules = rules;
         this.hasDamage = hasDamage;
         random = new SplittableRandom(seed);
         this.planted = planted;

@@ -7,6 +7,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.StaleEpochs;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataImage;
@@ -40,6 +41,9 @@ public final class SimulatedPlane {
         void after(long nanos, Runnable what);
     }
 
+    /** @param snapshotBytes bytes of records after which a snapshot is taken */
+    public record Setup(int snapshotBytes, List<FeatureRules> features) {}
+
     private final int self;
     private final UUID incarnation;
     private final MetadataLog log;
@@ -56,14 +60,14 @@ public final class SimulatedPlane {
     private int ticks;
     private boolean pulse;
 
-    /** @param snapshotBytes bytes of records after which a snapshot is taken */
     public SimulatedPlane(
-            int self, UUID incarnation, MetadataLog log, Network net, Clock clock, Life life, int snapshotBytes) {
+            int self, UUID incarnation, MetadataLog log, Network net, Clock clock, Life life, Setup setup) {
         this.self = self;
         this.incarnation = incarnation;
         this.log = log;
         this.life = life;
-        MetadataMachine machine = new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(self, Map.of()));
+        MetadataMachine machine =
+                new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(self, Map.of()), setup.features());
         loop = new ControllerLoop(
                 self,
                 1_000,
@@ -71,7 +75,7 @@ public final class SimulatedPlane {
                 machine,
                 new MetadataOutputs(
                         images,
-                        new SimulatedSnapshots(log, snapshotBytes),
+                        new SimulatedSnapshots(log, setup.snapshotBytes()),
                         new MetadataEvents((type, message, details) -> {})),
                 clock,
                 (what, cause) -> {

@@ -10,15 +10,12 @@ import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.ClientChange;
-import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.FatalFaultListener;
 import io.jofka.node.controller.MetadataHistory;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.ProducerIdBlocks;
 import io.jofka.node.controller.QuorumAdmin;
-import io.jofka.node.controller.RemoteCommits;
-import io.jofka.node.controller.RestoreSteps;
-import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.ControllerReply;
@@ -91,12 +88,12 @@ public final class MetadataPlane implements AutoCloseable {
         this.log = log;
         this.incarnation = node.random().nextUuid();
         Incarnation self = new Incarnation(nodeId, incarnation);
-        this.configs = new EffectiveConfigs(nodeId, config.startConfigs());
+        this.configs = new EffectiveConfigs(nodeId, config.startConfigs()).with(config.features());
         H2Images stored = new H2Images(config.raft().directory().resolve("images"), disk);
         MetadataEvents changes = new MetadataEvents(events);
         this.snapshots =
                 new SnapshotStore(log, stored, changes, clock, config.snapshotBytes(), config.snapshotIntervalMs());
-        MetadataMachine machine = new MetadataMachine(config.limits(), configs);
+        MetadataMachine machine = new MetadataMachine(config.limits(), configs, config.features());
         this.loop = new ControllerLoop(
                 nodeId,
                 config.maxWaiting(),
@@ -268,29 +265,28 @@ public final class MetadataPlane implements AutoCloseable {
         loop.setLeaderPauses(pauses);
     }
 
+    /** @param topicAdmin {@link #topics}, or a wrapper of it */
+    public MetadataServices services(TopicAdmin topicAdmin) {
+        return new MetadataServices(
+                images,
+                configs,
+                topicAdmin,
+                new LocalClusterAdmin(commands),
+                quorum,
+                access(),
+                commands,
+                commands,
+                commands,
+                history());
+    }
+
     /** The latest records of the metadata log. */
     public MetadataHistory history() {
         return loop.history();
     }
 
-    public ClusterAdmin cluster() {
-        return new LocalClusterAdmin(commands);
-    }
-
     public UserAdmin users() {
         return users;
-    }
-
-    public TableAdmin tables() {
-        return commands;
-    }
-
-    public RestoreSteps restoreSteps() {
-        return commands;
-    }
-
-    public RemoteCommits remoteCommits() {
-        return commands;
     }
 
     public AccessAdmin access() {

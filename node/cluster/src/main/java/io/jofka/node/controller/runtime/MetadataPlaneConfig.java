@@ -3,6 +3,7 @@ package io.jofka.node.controller.runtime;
 import static io.jofka.node.common.Bounds.requireInRange;
 
 import io.jofka.node.consensus.RaftConfig;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.MetadataLimits;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.UUID;
  * @param producerIdBlock number of producer ids per block, 1 to 1,000,000
  * @param startTimeoutMs how long startup waits for a leader, 1 s to 1 h
  * @param heartbeats heartbeat and session settings
+ * @param features what the features add to the decisions
  */
 public record MetadataPlaneConfig(
         RaftConfig raft,
@@ -42,7 +44,8 @@ public record MetadataPlaneConfig(
         long snapshotIntervalMs,
         int producerIdBlock,
         int startTimeoutMs,
-        HeartbeatConfig heartbeats) {
+        HeartbeatConfig heartbeats,
+        List<FeatureRules> features) {
     public MetadataPlaneConfig {
         requireInRange("maxWaiting", maxWaiting, 1, 1_000_000);
         requireInRange("snapshotBytes", snapshotBytes, 1 << 10, 1 << 30);
@@ -68,6 +71,7 @@ public record MetadataPlaneConfig(
                 3_600_000,
                 1_000,
                 30_000,
-                HeartbeatConfig.defaults());
+                HeartbeatConfig.defaults(),
+                List.of());
     }
 }

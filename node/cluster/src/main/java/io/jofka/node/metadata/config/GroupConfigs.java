@@ -8,12 +8,15 @@ import static io.jofka.node.metadata.config.KeyRow.row;
 import io.jofka.node.metadata.config.ConfigCheck.Any;
 import io.jofka.node.metadata.config.ConfigCheck.IntegerRange;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * Configuration keys of groups, with the names of Kafka 4.4. Those with a constant have an effect.
- */
+/** Configuration keys of groups, with the names of Kafka 4.4. Those with a constant have an effect. Features add more. */
 public final class GroupConfigs {
+    /** A key of queues. Whoever sets it must be allowed to write to the topic that it names. */
+    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
     /** {@link StartKeys} has the settings that narrow this range. */
     private static final IntegerRange LIMITED = new IntegerRange(1, Integer.MAX_VALUE);
 
@@ -82,29 +85,8 @@ public final class GroupConfigs {
             HEARTBEAT_INTERVAL,
             intAtLeast("consumer.assignment.interval.ms", "1000", 0).accepted(AT_ONCE),
             flag("consumer.assignor.offload.enable", "true").accepted(AT_ONCE),
-            QueueConfigs.COPY_RECORD,
-            QueueConfigs.DEAD_LETTER_TOPIC,
-            QueueConfigs.BACKOFF,
-            QueueConfigs.DELAYS,
-            QueueConfigs.KEEP_DEAD,
-            QueueConfigs.ORDER,
-            QueueConfigs.PAUSED,
-            QueueConfigs.HOLD,
-            QueueConfigs.HOLD_DEAD,
-            QueueConfigs.HOLD_FINISHED,
-            QueueConfigs.CONCURRENCY,
-            QueueConfigs.RATE,
-            QueueConfigs.RATE_PERIOD,
             intAtLeast("share.assignment.interval.ms", "1000", 0).accepted(AT_ONCE),
             flag("share.assignor.offload.enable", "true").accepted(AT_ONCE),
-            QueueConfigs.OFFSET_RESET,
-            QueueConfigs.MAX_DELIVERIES,
-            QueueConfigs.HEARTBEAT_INTERVAL,
-            QueueConfigs.ISOLATION,
-            QueueConfigs.MAX_LOCKS,
-            QueueConfigs.LOCK_DURATION,
-            QueueConfigs.RENEW,
-            QueueConfigs.SESSION_TIMEOUT,
             RECOVERY_LAG,
             intAtLeast("streams.assignment.interval.ms", "1000", 0).accepted(TASKS_AT_ONCE),
             row("streams.assignor.name", ValueType.STRING, "sticky", new Any("any text"))
@@ -123,5 +105,12 @@ public final class GroupConfigs {
 
     public static ConfigTable table() {
         return TABLE;
+    }
+
+    /** These keys and those of features, by name. */
+    public static ConfigTable with(Stream<ConfigKey> ofFeatures) {
+        return new ConfigTable(Stream.concat(TABLE.keys().stream(), ofFeatures)
+                .sorted(Comparator.comparing(ConfigKey::name))
+                .toList());
     }
 }

@@ -6,20 +6,20 @@ import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 
 /** The beginning of a row in a table of keys. {@link #honoured} or {@link #accepted} completes it. */
-record KeyRow(String name, ValueType type, String defaultValue, ConfigCheck check, String nodeKey) {
-    static KeyRow row(String name, ValueType type, String defaultValue, ConfigCheck check) {
+public record KeyRow(String name, ValueType type, String defaultValue, ConfigCheck check, String nodeKey) {
+    public static KeyRow row(String name, ValueType type, String defaultValue, ConfigCheck check) {
         return new KeyRow(name, type, defaultValue, check, "");
     }
 
-    static KeyRow flag(String name, String defaultValue) {
+    public static KeyRow flag(String name, String defaultValue) {
         return row(name, ValueType.BOOLEAN, defaultValue, new Flag());
     }
 
-    static KeyRow intAtLeast(String name, String defaultValue, int min) {
+    public static KeyRow intAtLeast(String name, String defaultValue, int min) {
         return row(name, ValueType.INT, defaultValue, new IntegerRange(min, Integer.MAX_VALUE));
     }
 
-    static KeyRow longAtLeast(String name, String defaultValue, long min) {
+    public static KeyRow longAtLeast(String name, String defaultValue, long min) {
         return row(name, ValueType.LONG, defaultValue, new IntegerRange(min, Long.MAX_VALUE));
     }
 
@@ -28,11 +28,11 @@ record KeyRow(String name, ValueType type, String defaultValue, ConfigCheck chec
         return new KeyRow(name, type, defaultValue, check, key);
     }
 
-    ConfigKey honoured(String doc) {
+    public ConfigKey honoured(String doc) {
         return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.HONOURED, doc);
     }
 
-    ConfigKey accepted(String doc) {
+    public ConfigKey accepted(String doc) {
         return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.ACCEPTED, doc);
     }
 }

@@ -5,10 +5,12 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
@@ -39,8 +41,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Decides changes of configurations (KIP-339). Pure. */
-record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
+record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<FeatureRules> features) {
     private static final String MIN_ISR = WeakestSettings.MIN_INSYNC_REPLICAS;
+
+    /** The answer of the first feature that has one. */
+    <T> Optional<T> ask(Function<FeatureRules, Optional<T>> question) {
+        return features.stream().map(question).flatMap(Optional::stream).findFirst();
+    }
 
     Decision<List<Outcome<String>>> alter(MetadataImage image, AlterConfigs command) {
         Map<String, Integer> seen = new HashMap<>();
@@ -60,8 +67,10 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             } else {
                 outcomes.add(alterNode(image, change, records));
             }
-            if (records.size() > from) {
-                List<MetadataRecord> added = records.subList(from, records.size());
+            List<MetadataRecord> added = records.subList(from, records.size());
+            if (outcomes.getLast() instanceof Outcome.Rejected<String>) {
+                added.clear();
+            } else if (!added.isEmpty()) {
                 int more = added.stream()
                         .mapToInt(record -> RecordCodec.bytes(record).length)
                         .sum();
@@ -132,16 +141,16 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     /** Why the settings of a new topic are invalid; empty if they are valid. */
-    Optional<Outcome.Rejected<?>> problem(MetadataImage image, String topic, Map<String, String> configs) {
-        for (Map.Entry<String, String> entry : new TreeMap<>(configs).entrySet()) {
+    Optional<Outcome.Rejected<?>> problem(MetadataImage image, NewTopic topic) {
+        for (Map.Entry<String, String> entry : new TreeMap<>(topic.configs()).entrySet()) {
             Optional<String> wrong = problem(TopicConfigKeys.table(), entry.getKey(), entry.getValue());
             if (wrong.isPresent()) {
                 return Optional.of(new Outcome.Rejected<>(
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
-        return conflict(image, configs)
-                .or(() -> new TierRules(image, defaults).problem(topic, configs))
+        return conflict(image, topic.configs())
+                .or(() -> ask(feature -> feature.newTopicProblem(image, defaults, topic)))
                 .map(wrong -> new Outcome.Rejected<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
 
@@ -159,12 +168,13 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         }
         Map<String, String> before = topic.get().configs();
         return apply(image, TopicConfigKeys.table()::key, before, change).flatMap(after -> {
-            Optional<String> copied = LinkDecisions.configProblem(image, topic.get(), after);
-            if (copied.isPresent()) {
-                return Outcome.rejected(Fault.POLICY_VIOLATION, copied.get(), "/configs");
+            Optional<String> veto = ask(feature -> feature.configVeto(image, topic.get(), after));
+            if (veto.isPresent()) {
+                return Outcome.rejected(Fault.POLICY_VIOLATION, veto.get(), "/configs");
             }
             Optional<String> conflict = conflict(image, after)
-                    .or(() -> new TierRules(image, defaults).alter(topic.get(), change.ops(), after, records));
+                    .or(() -> ask(
+                            feature -> feature.alterTopic(image, defaults, topic.get(), change.ops(), after, records)));
             if (conflict.isPresent()) {
                 return Outcome.rejected(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }
@@ -239,7 +249,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                     "The name of the resource must have 1 to " + NamedConfigs.MAX_NAME_LENGTH + " characters");
         }
         Map<String, String> before = image.nodeConfigs(change.resource());
-        return apply(image, kind.table()::key, before, change).flatMap(after -> {
+        return apply(image, defaults.table(kind)::key, before, change).flatMap(after -> {
             Map<String, Optional<String>> entries = difference(before, after);
             if (before.isEmpty()
                     && !entries.isEmpty()

@@ -2,6 +2,7 @@ package io.jofka.node.metadata.decide;
 
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
@@ -26,6 +27,7 @@ import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
+import java.util.List;
 
 /**
  * Decides commands on an image: checks them and determines the records that carry them out. Changes nothing itself;
@@ -35,25 +37,30 @@ import io.jofka.node.metadata.MetadataLimits;
 public final class MetadataMachine {
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
-    private final RestoreDecisions restores;
+    private final TableDecisions tables;
     private final NodeDecisions nodes;
     private final ReplicaDecisions replicas;
     private final UserDecisions users = new UserDecisions();
     private final AccessDecisions access = new AccessDecisions();
 
     /** @param defaults provides the values that a command leaves to the default */
-    public MetadataMachine(MetadataLimits limits, EffectiveConfigs defaults) {
-        this.configs = new ConfigDecisions(limits, defaults);
+    public MetadataMachine(MetadataLimits limits, EffectiveConfigs defaults, List<FeatureRules> features) {
+        this.configs = new ConfigDecisions(limits, defaults.with(features), List.copyOf(features));
         this.topics = new TopicDecisions(
                 limits, new PartitionDecisions(limits, defaults), configs, defaults.deletionRejection());
-        this.restores = new RestoreDecisions(limits, topics.partitions());
+        this.tables = new TableDecisions(limits, configs.features());
         this.nodes = new NodeDecisions(limits);
         this.replicas = new ReplicaDecisions(limits);
     }
 
-    /** Returns the records that carry out a command, all or none, and its answer. Never fails. */
+    /**
+     * Returns the records that carry out a command, all or none, and its answer.
+     *
+     * @throws IllegalStateException if the machine lacks the rules of a feature that the command or the image needs
+     */
     @SuppressWarnings("unchecked") // each case returns the answer type of its command
     public <A> Decision<A> decide(MetadataImage image, MetadataCommand<A> command) {
+        tables.requireRules(image, command);
         Decision<?> decision = switch (command) {
             case CreateTopics create -> topics.create(image, create);
             case DeleteTopics delete -> topics.delete(image, delete);
@@ -66,7 +73,7 @@ public final class MetadataMachine {
             case UnregisterNode unregister -> nodes.unregister(image, unregister);
             case AlterIsr alter -> replicas.alterIsr(image, alter);
             case ElectLeaders elect ->
-                LinkDecisions.aboveLinkEpochs(image, configs.defaults(), replicas.elect(image, elect));
+                ReplicaDecisions.aboveLinkEpochs(image, configs.defaults(), replicas.elect(image, elect));
             case MoveReplicas move -> replicas.move(image, move);
             case MetadataCommand.PinPartitions pin -> BalanceDecisions.pin(image, pin);
             case MetadataCommand.SetBalanceMode set -> BalanceDecisions.setMode(set);
@@ -77,10 +84,11 @@ public final class MetadataMachine {
             case AlterQuotas alter -> access.alter(image, alter);
             case AddSessionKey add -> access.add(image, add);
             case RaiseMetadataLevel raise -> MetadataLevel.raise(image, raise);
-            case MetadataCommand.ChangeTable change ->
-                TableDecisions.change(image, change, configs.limits().maxChanges());
-            case MetadataCommand.CommitRemote commit -> TierDecisions.commit(image, commit);
-            case MetadataCommand.Restore restore -> restores.restore(image, restore);
+            case MetadataCommand.ChangeTable change -> tables.change(image, change);
+            case MetadataCommand.CommitRemote _, MetadataCommand.Restore _ ->
+                configs.ask(feature -> feature.decide(image, configs.limits(), command))
+                        .orElseThrow(
+                                () -> new IllegalStateException("No feature of this controller decides " + command));
             case MetadataCommand.AdoptLogs adopt -> LogAdoption.decide(image, adopt);
             case NameCluster name -> nodes.nameCluster(image, name);
         };

@@ -97,12 +97,6 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         return validateAssignment(image, placement, growth.assignment(), replicas);
     }
 
-    /** Creates a partition: replicas on live nodes are in sync, and the first of them leads. */
-    PartitionImage newPartition(MetadataImage image, int number, List<Integer> replicas) {
-        List<Integer> usable = replicas.stream().filter(id -> usable(image, id)).toList();
-        return new PartitionImage(number, replicas, usable, List.of(), usable.getFirst(), 0, 0);
-    }
-
     /** Upper bound for the size of the partitions' records. */
     int recordBytes(List<List<Integer>> assignment) {
         return assignment.isEmpty()
@@ -219,7 +213,7 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         return Integer.parseInt(defaults.nodeValue(image, row).strip());
     }
 
-    private static boolean usable(MetadataImage image, int node) {
+    static boolean usable(MetadataImage image, int node) {
         return image.node(node)
                 .filter(known -> known.broker() && !known.fenced())
                 .isPresent();

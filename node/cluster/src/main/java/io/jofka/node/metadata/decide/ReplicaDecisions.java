@@ -4,7 +4,9 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
@@ -195,6 +197,22 @@ record ReplicaDecisions(MetadataLimits limits) {
                     case DESIGNATED -> electDesignated(named.draft(), election.chosen(), leadership);
                     case UNCLEAN -> electUnclean(named, election.chosen(), leadership);
                 });
+    }
+
+    /** For elections in recovery mode. The lost metadata may have had a link, and a leader's epoch must exceed those in its log. */
+    static <A> Decision<A> aboveLinkEpochs(MetadataImage image, EffectiveConfigs configs, Decision<A> elections) {
+        boolean applies = image.metadataLevel() >= MetadataRecord.Feature.LINKS_LEVEL && configs.isRecovering(image);
+        List<MetadataRecord> records = new ArrayList<>();
+        for (MetadataRecord record : elections.records()) {
+            if (applies && record instanceof MetadataRecord.PartitionChange change) {
+                image.partition(new TopicPartition(change.topicId(), change.partition()))
+                        .filter(old -> old.isr().isEmpty() && old.leaderEpoch() < CopyEpochs.LINKED)
+                        .map(old -> old.inEpoch(CopyEpochs.LINKED + 2 * (old.leaderEpoch() + 1)))
+                        .ifPresent(raised -> records.add(new MetadataRecord.Partition(change.topicId(), raised)));
+            }
+            records.add(record);
+        }
+        return new Decision<>(records, elections.response());
     }
 
     private static Outcome<Integer> electDesignated(PartitionDraft draft, int chosen, LeaderSelection leadership) {

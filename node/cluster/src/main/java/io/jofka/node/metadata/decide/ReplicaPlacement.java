@@ -3,6 +3,7 @@ package io.jofka.node.metadata.decide;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.NodeLoad;
+import io.jofka.node.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,27 +19,27 @@ import java.util.Set;
  * Ties are broken round-robin, starting with the partition's number, so that the same two nodes do not
  * always share partitions. The same image and request give the same result. Confined to one decision.
  */
-final class ReplicaPlacement {
+public final class ReplicaPlacement {
     private final List<NodeImage> nodes;
     private final Map<Integer, NodeLoad> loads = new HashMap<>();
 
     /** Counts the partitions in the image; call {@link #add} for new ones that are not in it yet. */
-    ReplicaPlacement(MetadataImage image) {
+    public ReplicaPlacement(MetadataImage image) {
         nodes = image.nodes().stream().filter(NodeImage::takesReplicas).toList();
         nodes.forEach(node -> loads.put(node.id(), image.load(node.id())));
     }
 
     /** Brokers that can get replicas, also while they are down or drained. */
-    int brokers() {
+    public int brokers() {
         return nodes.size();
     }
 
-    boolean hasUsableBroker() {
+    public boolean hasUsableBroker() {
         return nodes.stream().anyMatch(NodeImage::isUsable);
     }
 
     /** Node ids in order of preference. {@code replicas} is at most {@link #brokers}. */
-    List<Integer> place(int partition, int replicas) {
+    public List<Integer> place(int partition, int replicas) {
         List<Integer> chosen = new ArrayList<>(replicas);
         Set<String> racks = new HashSet<>();
         while (chosen.size() < replicas) {
@@ -56,6 +57,14 @@ final class ReplicaPlacement {
         }
         add(chosen);
         return List.copyOf(chosen);
+    }
+
+    /** Creates a partition: replicas on live nodes are in sync, and the first of them leads. */
+    public static PartitionImage newPartition(MetadataImage image, int number, List<Integer> replicas) {
+        List<Integer> usable = replicas.stream()
+                .filter(id -> PartitionDecisions.usable(image, id))
+                .toList();
+        return new PartitionImage(number, replicas, usable, List.of(), usable.getFirst(), 0, 0);
     }
 
     /** Counts a new partition. */

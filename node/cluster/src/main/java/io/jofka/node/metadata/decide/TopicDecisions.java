@@ -72,7 +72,7 @@ record TopicDecisions(
                             Outcome.rejected(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
                         case Ok<TopicImage>(TopicImage topic) -> {
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
-                            TierDecisions.retire(image, topic, records);
+                            configs.features().forEach(feature -> feature.deleteTopic(image, topic, records));
                             records.addAll(BalanceDecisions.changePins(image, topic.id(), BitSet::clear));
                             yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
                         }
@@ -102,7 +102,7 @@ record TopicDecisions(
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<Outcome.Rejected<?>> badConfig = configs.problem(batch.image, topic.name(), topic.configs());
+        Optional<Outcome.Rejected<?>> badConfig = configs.problem(batch.image, topic);
         if (badConfig.isPresent()) {
             Outcome.Rejected<?> no = badConfig.get();
             return Outcome.rejected(no.fault(), no.detail(), no.pointer());
@@ -119,6 +119,7 @@ record TopicDecisions(
                         Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
             batch.add(topic, assignment, partitions);
+            configs.features().forEach(feature -> feature.createTopic(batch.image, topic, batch.records));
             Map<String, String> stripped = stripped(topic.configs());
             int replicas = assignment.getFirst().size();
             return new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
@@ -174,9 +175,10 @@ record TopicDecisions(
             return Outcome.rejected(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
         }
-        Optional<String> copied = LinkDecisions.growthProblem(batch.image, topic.get(), growth.totalPartitions());
-        if (copied.isPresent()) {
-            return Outcome.rejected(Fault.POLICY_VIOLATION, copied.get());
+        Optional<String> veto =
+                configs.ask(feature -> feature.growthVeto(batch.image, topic.get(), growth.totalPartitions()));
+        if (veto.isPresent()) {
+            return Outcome.rejected(Fault.POLICY_VIOLATION, veto.get());
         }
         Outcome<List<List<Integer>>> placed = partitions.assignAddedPartitions(
                 batch.image, batch.placement, topic.get(), growth, batch.newPartitions);
@@ -230,9 +232,6 @@ record TopicDecisions(
                 stripped(topic.configs()).forEach((key, value) -> entries.put(key, Optional.of(value)));
                 records.add(new MetadataRecord.TopicConfig(topic.id(), Map.copyOf(entries)));
             }
-            if (TierRules.isEnabled(image, topic.configs())) {
-                TierDecisions.activate(image, topic.id(), records);
-            }
             collidingNames.put(TopicNames.collisionKey(topic.name()), topic.name());
         }
 
@@ -247,8 +246,8 @@ record TopicDecisions(
             boolean isCopy = image.topic(id).filter(CopyEpochs::isCopy).isPresent();
             int number = first;
             for (List<Integer> replicas : assignment) {
-                PartitionImage fresh = partitions.newPartition(image, number++, replicas);
-                records.add(new MetadataRecord.Partition(id, isCopy ? LinkDecisions.switched(fresh) : fresh));
+                PartitionImage fresh = ReplicaPlacement.newPartition(image, number++, replicas);
+                records.add(new MetadataRecord.Partition(id, isCopy ? CopyEpochs.switched(fresh) : fresh));
             }
             newPartitions += assignment.size();
             bytes += partitions.recordBytes(assignment);

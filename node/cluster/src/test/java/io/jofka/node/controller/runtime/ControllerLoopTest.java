@@ -68,7 +68,7 @@ class ControllerLoopTest {
                 SELF,
                 3,
                 log,
-                new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(SELF, Map.of())),
+                new MetadataMachine(MetadataLimits.defaults(), new EffectiveConfigs(SELF, Map.of()), List.of()),
                 new MetadataOutputs(images, snapshots, events),
                 clock,
                 (what, cause) -> faults.add(cause));

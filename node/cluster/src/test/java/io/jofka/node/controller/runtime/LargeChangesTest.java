@@ -45,7 +45,9 @@ final class LargeChangesTest {
             10,
             log,
             new MetadataMachine(
-                    new MetadataLimits(100, 100, 3, 100, 1 << 20, MAX_CHANGES), new EffectiveConfigs(SELF, Map.of())),
+                    new MetadataLimits(100, 100, 3, 100, 1 << 20, MAX_CHANGES),
+                    new EffectiveConfigs(SELF, Map.of()),
+                    List.of()),
             new MetadataOutputs(
                     images, new SimulatedSnapshots(log, 1 << 20), new MetadataEvents((type, message, details) -> {})),
             clock,

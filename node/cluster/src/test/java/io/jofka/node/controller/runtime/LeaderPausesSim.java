@@ -86,7 +86,7 @@ class LeaderPausesSim {
                     SELF,
                     1_000,
                     log,
-                    new MetadataMachine(limits, new EffectiveConfigs(SELF, Map.of())),
+                    new MetadataMachine(limits, new EffectiveConfigs(SELF, Map.of()), List.of()),
                     new MetadataOutputs(
                             images, new SimulatedSnapshots(log, 1 << 30), new MetadataEvents((_, _, _) -> {})),
                     this,

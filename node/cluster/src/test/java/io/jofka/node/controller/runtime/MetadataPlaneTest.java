@@ -232,6 +232,7 @@ class MetadataPlaneTest {
                     .map(place -> new ElectionRequest(place, -1))
                     .toList();
             List<Outcome<Integer>> outcomes = node.plane()
+                    .services(node.plane().topics())
                     .cluster()
                     .electLeaders(Election.PREFERRED, ballots, false, 60_000)
                     .get(60, TimeUnit.SECONDS)

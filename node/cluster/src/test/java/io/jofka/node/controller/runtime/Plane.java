@@ -61,7 +61,8 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, A
                 standard.snapshotIntervalMs(),
                 standard.producerIdBlock(),
                 standard.startTimeoutMs(),
-                standard.heartbeats());
+                standard.heartbeats(),
+                standard.features());
     }
 
     static TopicSpec spec(String name, int partitions, Map<String, String> configs) {

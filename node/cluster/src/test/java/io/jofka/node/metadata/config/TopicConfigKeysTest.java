@@ -5,16 +5,11 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
@@ -151,71 +146,5 @@ class TopicConfigKeysTest {
     void settingsThatContradictEachOtherAreRefused() {
         Map<String, String> configs = Map.of("min.compaction.lag.ms", "10", "max.compaction.lag.ms", "9");
         assertThat(TopicConfigKeys.conflict(configs), is(not(Optional.empty())));
-    }
-
-    @Test
-    void theReferencePageIsWhatTheTableSays() throws IOException {
-        Path page = Path.of("../..", "docs/reference/config-topics.md");
-        String expected = page();
-        if (System.getProperty("golden", "").equals("update")) {
-            Files.writeString(page, expected);
-        }
-        assertThat("run with -Dgolden=update", Files.readString(page), is(expected));
-    }
-
-    private static String page() {
-        StringBuilder text = new StringBuilder("""
-            # Topic configuration
-
-            Generated from the table in the code (`TopicConfigKeys`); a test holds this page against it. Names, \
-            defaults and ranges are those of Apache Kafka 4.4; `durability` is ours. A topic's own setting wins over \
-            the node's, then the cluster's dynamic setting under the name in the column *default from*, then the \
-            node's start configuration, then the default below. Keys without effect are accepted because tools set \
-            them.
-
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        TopicConfigKeys.table().keys().forEach(key -> row(text, key));
-        text.append("""
-
-            ## Nodes and cluster-wide defaults
-
-            Set on one node, or with an empty node name for all nodes. Every key of the column *default from* above, \
-            and:
-
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        Set<String> defaults =
-                TopicConfigKeys.table().keys().stream().map(ConfigKey::nodeKey).collect(Collectors.toSet());
-        NodeConfigKeys.table().keys().stream()
-                .filter(key -> !defaults.contains(key.name()))
-                .forEach(key -> row(text, key));
-        text.append("""
-
-            ## Groups
-
-            Set on one group, which need not exist yet, at the Kafka port (`kafka-configs.sh --entity-type groups`).
-
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        GroupConfigs.table().keys().forEach(key -> row(text, key));
-        return text.toString();
-    }
-
-    private static void row(StringBuilder text, ConfigKey key) {
-        text.append("| `%s` | %s | `%s` | %s | %s | %s |\n"
-                .formatted(
-                        key.name(),
-                        key.type().name().toLowerCase(Locale.ROOT),
-                        key.defaultValue(),
-                        StartKeys.limitsOf(key)
-                                .map(limits -> "between `" + limits.min().name() + "` and `"
-                                        + limits.max().name() + "`")
-                                .orElse(key.check().range()),
-                        key.nodeKey().isEmpty() ? "" : "`" + key.nodeKey() + "`",
-                        key.doc()));
     }
 }

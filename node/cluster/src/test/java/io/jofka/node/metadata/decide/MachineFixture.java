@@ -9,6 +9,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
@@ -41,16 +42,16 @@ public final class MachineFixture {
     public long largestDecision;
     private long nextId;
 
-    public MachineFixture() {
-        this(MetadataLimits.defaults());
+    public MachineFixture(FeatureRules... features) {
+        this(MetadataLimits.defaults(), Map.of(), features);
     }
 
     MachineFixture(MetadataLimits limits) {
         this(limits, Map.of());
     }
 
-    MachineFixture(MetadataLimits limits, Map<String, String> startValues) {
-        machine = new MetadataMachine(limits, new EffectiveConfigs(1, startValues));
+    MachineFixture(MetadataLimits limits, Map<String, String> startValues, FeatureRules... features) {
+        machine = new MetadataMachine(limits, new EffectiveConfigs(1, startValues), List.of(features));
     }
 
     /** With nodes 1 to n, each in the rack of the same place in {@code racks}, or none. */

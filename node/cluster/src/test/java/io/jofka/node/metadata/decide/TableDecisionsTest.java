@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
@@ -13,8 +14,10 @@ import io.jofka.node.metadata.ImageRecords;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.ImageTables;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.storage.disk.NioDisk;
@@ -38,6 +41,23 @@ class TableDecisionsTest {
 
     private Outcome<Long> change(String table, long revision, Map<String, Optional<ByteString>> rows) {
         return cluster.run(new ChangeTable(table, revision, rows));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TierTables.STATE, FeatureTable.LINKS})
+    void aControllerWithoutTheRulesOfATableDecidesNothingThatTheyCouldAffect(String table) {
+        assertThrows(IllegalStateException.class, () -> change(table, 0, Map.of("a", VALUE)));
+        cluster.replay(new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, MetadataLevel.supported()));
+        cluster.replay(new MetadataRecord.TableChange(table, 1, Map.of("a", VALUE)));
+        var failure = assertThrows(IllegalStateException.class, () -> cluster.create(cluster.topic("t", 1, 1)));
+        assertThat(failure.getMessage(), is("This controller lacks the rules of the table '" + table + "'"));
+    }
+
+    @Test
+    void aCommandThatNoFeatureDecidesIsAnError() {
+        var restore = new MetadataCommand.Restore(0, List.of());
+        var failure = assertThrows(IllegalStateException.class, () -> cluster.run(restore));
+        assertThat(failure.getMessage(), is("No feature of this controller decides Restore 0"));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.jofka.node.links.machine;
 
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.partition.ProducerEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

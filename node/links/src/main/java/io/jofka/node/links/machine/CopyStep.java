@@ -1,7 +1,7 @@
 package io.jofka.node.links.machine;
 
 import io.jofka.api.batch.BatchHeader;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -12,9 +12,9 @@ import io.jofka.api.model.PromotionSpec;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourceException;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.sync.LinkService;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -204,7 +204,7 @@ public final class LinksResource {
 
     private static String localSetting(String key, @Nullable String given) {
         String value = Units.ofConfig(key, Objects.requireNonNullElse(given, ""));
-        Optional<String> problem = LinkTables.COPIED_KEYS.contains(key)
+        Optional<String> problem = LinkedTopics.COPIED_KEYS.contains(key)
                 ? Optional.of("A copy takes " + key + " from its source")
                 : TopicConfigKeys.table().problem(key, value);
         if (problem.isPresent()) {

@@ -5,12 +5,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.jofka.node.access.AclRule;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.metadata.FeatureTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +45,9 @@ public final class LinkRows {
     /** The rows of a link's topics by name, including those of topics that were deleted here. */
     public static SortedMap<String, LinkedTopicRow> topics(ClusterImage image, String link) {
         SortedMap<String, LinkedTopicRow> topics = new TreeMap<>();
-        below(image, LinkTables.TOPIC)
-                .forEach((key, row) -> topics.put(key.substring(LinkTables.TOPIC.length()), LinkTables.decode(row)));
+        below(image, LinkedTopics.TOPIC)
+                .forEach(
+                        (key, row) -> topics.put(key.substring(LinkedTopics.TOPIC.length()), LinkedTopics.decode(row)));
         topics.values().removeIf(row -> !row.getLink().equals(link));
         return topics;
     }
@@ -118,7 +120,7 @@ public final class LinkRows {
     }
 
     public static String topicKey(String topic) {
-        return LinkTables.TOPIC + topic;
+        return LinkedTopics.TOPIC + topic;
     }
 
     public static String progressKey(String link) {
@@ -139,12 +141,12 @@ public final class LinkRows {
     }
 
     private static <T> Optional<T> row(ClusterImage image, String key, Parser<T> parser) {
-        return Optional.ofNullable(image.table(LinkTables.STATE).rows().get(key))
+        return Optional.ofNullable(image.table(FeatureTable.LINKS).rows().get(key))
                 .map(row -> parse(parser, row));
     }
 
     private static Map<String, ByteString> below(ClusterImage image, String prefix) {
-        return image.table(LinkTables.STATE).rows().subMap(prefix, prefix + Character.MAX_VALUE);
+        return image.table(FeatureTable.LINKS).rows().subMap(prefix, prefix + Character.MAX_VALUE);
     }
 
     private static <T> T parse(Parser<T> parser, ByteString row) {

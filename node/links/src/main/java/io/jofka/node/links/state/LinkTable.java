@@ -8,10 +8,11 @@ import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TableAdmin;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.rest.ProblemException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -81,8 +82,8 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
             if (rows.rows.isEmpty()) {
                 return;
             }
-            long revision = image.table(LinkTables.STATE).revision();
-            var result = tables.change(LinkTables.STATE, revision, rows.rows, TIMEOUT_MS);
+            long revision = image.table(FeatureTable.LINKS).revision();
+            var result = tables.change(FeatureTable.LINKS, revision, rows.rows, TIMEOUT_MS);
             Outcome<Long> outcome = result.join().outcomes().getFirst();
             if (attempt == MAX_ATTEMPTS
                     || !(outcome instanceof Outcome.Rejected<Long> no && no.fault() == Fault.PRECONDITION_FAILED)) {
@@ -98,7 +99,7 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
 
     /** Stops a copy that is following, and keeps its records. */
     public void stop(TopicCopy copy, LinkedTopicRow.State state, String detail) {
-        change((image, rows) -> LinkTables.row(image, copy.name())
+        change((image, rows) -> LinkedTopics.row(image, copy.name())
                 .filter(row -> row.getState() == LinkedTopicRow.State.FOLLOWING
                         && row.getTopicId().equals(copy.row().getTopicId()))
                 .ifPresent(row -> rows.put(

@@ -1,7 +1,7 @@
 package io.jofka.node.links.state;
 
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

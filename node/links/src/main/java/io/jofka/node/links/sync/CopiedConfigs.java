@@ -1,10 +1,10 @@
 package io.jofka.node.links.sync;
 
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.metadata.config.TopicConfigKeys;
@@ -38,7 +38,7 @@ record CopiedConfigs(Map<String, String> values, List<String> ignored) {
                     .filter(known -> known.problem(value).isEmpty());
             var here = key.map(known -> known.normalize(defaults.topicValue(image, Map.of(), known)));
             boolean differs = key.isEmpty() || !here.equals(key.map(known -> known.normalize(value)));
-            boolean isCopied = LinkTables.COPIED_KEYS.contains(name);
+            boolean isCopied = LinkedTopics.COPIED_KEYS.contains(name);
             boolean isOwn = topic.ownKeys().contains(name);
             if (key.isPresent() && isCopied) {
                 if (differs || ALWAYS_SET.contains(name) || isOwn) {
@@ -69,7 +69,7 @@ record CopiedConfigs(Map<String, String> values, List<String> ignored) {
     static List<ConfigOp> changes(TopicCopy copy) {
         Map<String, String> wanted = copy.row().getConfigsMap();
         Map<String, String> here = copy.topic().configs();
-        return LinkTables.COPIED_KEYS.stream()
+        return LinkedTopics.COPIED_KEYS.stream()
                 .filter(key -> !Objects.equals(wanted.get(key), here.get(key)))
                 .map(key -> wanted.containsKey(key)
                         ? new ConfigOp(ConfigOp.Kind.SET, key, wanted.getOrDefault(key, ""))

@@ -9,18 +9,18 @@ import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.security.AccessPolicy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ record LinkViews(LinkContext context, LinkRow link) {
         plan.skipped().forEach((name, reason) -> {
             SourceTopic topic = Objects.requireNonNull(source.topics().get(name));
             Long lag = source.lag(topic, 0, Map.of()).orElse(null);
-            String sourceOnly = hasPromoted && LinkTables.row(image, name).isEmpty()
+            String sourceOnly = hasPromoted && LinkedTopics.row(image, name).isEmpty()
                     ? ranges(topic, source.writtenFrom(name, LinkedTopicRow.getDefaultInstance()), source)
                     : null;
             topics.put(name, new LinkedTopic(name, "skipped", topic.partitionCount(), lag, null, reason, sourceOnly));

@@ -11,7 +11,9 @@ import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourcePartition;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
@@ -21,9 +23,7 @@ import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -304,7 +304,7 @@ public final class Promoter {
         context.table().change((image, rows) -> {
             requireAnnounced(image);
             for (TopicCopy copy : copies) {
-                var now = LinkTables.row(image, copy.name()).filter(one -> SourceView.isSettled(one, image));
+                var now = LinkedTopics.row(image, copy.name()).filter(one -> SourceView.isSettled(one, image));
                 LinkedTopicRow row = now.orElse(LinkedTopicRow.getDefaultInstance());
                 boolean isSame = row.getTopicId().equals(copy.row().getTopicId());
                 LinkTable.check(isSame, "Nothing was promoted. Topic " + copy.name() + " was deleted meanwhile.");

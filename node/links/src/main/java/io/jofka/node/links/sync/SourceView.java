@@ -5,14 +5,14 @@ import io.jofka.node.common.Wildcards;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,7 +161,7 @@ record SourceView(
         for (SourceTopic topic : topics.values()) {
             Optional<TopicImage> local = image.topic(topic.name());
             Optional<LinkedTopicRow> row =
-                    LinkTables.row(image, topic.name()).filter(known -> !replaced.contains(known.getLink()));
+                    LinkedTopics.row(image, topic.name()).filter(known -> !replaced.contains(known.getLink()));
             // on the way back, the source has copies of the topics that were created here
             boolean isNew = selects(link, topic.name())
                     && !(isInUse && copies.contains(topic.name()))

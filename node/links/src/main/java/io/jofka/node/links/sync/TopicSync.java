@@ -11,7 +11,9 @@ import io.jofka.node.groups.copy.OffsetPlan;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.kafka.SourcePartition;
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
@@ -20,13 +22,11 @@ import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,7 +106,7 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             long nowMs = context.wallMs();
             ProgressRow.Builder progress = LinkRows.progress(image, link.getName()).toBuilder();
             topics.forEach((topic, id) -> {
-                var known = LinkTables.row(image, topic.name());
+                var known = LinkedTopics.row(image, topic.name());
                 if (known.stream()
                         .allMatch(row -> row.getLink().equals(link.getName()) && !SourceView.isSettled(row, image))) {
                     var row =
@@ -124,13 +124,13 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
         context.table()
                 .change((image, rows) -> names.forEach(name -> {
                     String key = LinkRows.topicKey(name);
-                    LinkTables.row(image, name)
+                    LinkedTopics.row(image, name)
                             .filter(row -> row.getLink().equals(link.getName()))
                             .ifPresent(row -> updated(image, name, row)
                                     .ifPresentOrElse(next -> rows.put(key, next.toBuilder()), () -> rows.remove(key)));
                 }));
         for (String name : names) {
-            LinkTables.row(context.image(), name)
+            LinkedTopics.row(context.image(), name)
                     .filter(row -> row.getState() == LinkedTopicRow.State.SOURCE_GONE)
                     .ifPresent(row -> context.table().reportStop(link.getName(), name, row.getState(), GONE));
         }
@@ -255,7 +255,9 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
             source.of(copy).ifPresent(_ -> topics.add(copy.topic()));
         }
         for (String name : source.plan().skipped().keySet()) {
-            image.topic(name).filter(_ -> LinkTables.row(image, name).isEmpty()).ifPresent(topics::add);
+            image.topic(name)
+                    .filter(_ -> LinkedTopics.row(image, name).isEmpty())
+                    .ifPresent(topics::add);
         }
         delete(topics);
         List<String> names = Lists.transform(topics, TopicImage::name);

@@ -7,8 +7,8 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.batch.BatchFields;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.sim.Seeds;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
 import io.jofka.node.partition.AppendResponse;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.jofka.node.proxy.produce;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.LinkTables;
 import io.jofka.node.proxy.exchange.ProxyError;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
@@ -59,8 +59,8 @@ record SchemaResolver(CallerSchemas schemas, String topic, MetadataImages images
 
     /** A version that is registered for a copy would conflict with the next one of its source. */
     private void requireWritable(ClusterImage image) {
-        image.topic(topic).flatMap(found -> LinkTables.copy(image, found)).ifPresent(row -> {
-            throw new ProblemException(Fault.POLICY_VIOLATION, LinkTables.readOnly(topic, row) + ".");
+        image.topic(topic).flatMap(found -> LinkedTopics.copy(image, found)).ifPresent(row -> {
+            throw new ProblemException(Fault.POLICY_VIOLATION, LinkedTopics.readOnly(topic, row) + ".");
         });
     }
 

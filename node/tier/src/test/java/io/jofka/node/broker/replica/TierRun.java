@@ -3,6 +3,7 @@ package io.jofka.node.broker.replica;
 import com.google.protobuf.ByteString;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.machine.TierRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class TierRun {
                 ReplicaWorld.Planted.NOTHING,
                 seed % SEEDS_PER_QUORUM == 0,
                 false,
+                List.of(new TierRules()),
                 created -> Optional.of(new TierWorld(created, bug)));
         tier = (TierWorld) world.feature.orElseThrow();
     }

@@ -19,6 +19,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.sim.SimulatedClock;
+import io.jofka.node.tier.machine.TierRules;
 import io.jofka.node.tier.store.ObjectStore.Content;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class CheckedStoreTest implements MetadataImages, TableAdmin {
     private static final Content BYTES = Content.of(new byte[3]);
 
-    private final MachineFixture cluster = new MachineFixture().nodes(2);
+    private final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(2);
     private final SimulatedClock clock = new SimulatedClock();
     private final SimulatedStore shared = new SimulatedStore();
     private final List<String> events = new ArrayList<>();

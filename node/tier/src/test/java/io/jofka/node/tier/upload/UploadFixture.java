@@ -26,6 +26,7 @@ import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.log.LogKit;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.ObjectKey;
+import io.jofka.node.tier.machine.TierRules;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.Trailer;
@@ -62,7 +63,7 @@ final class UploadFixture {
     final SimulatedClock clock = new SimulatedClock();
     final Queue<Runnable> tasks = new ArrayDeque<>();
     final SimulatedStore store = new SimulatedStore(tasks::add);
-    final MachineFixture cluster = new MachineFixture().nodes(1);
+    final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(1);
     final Log log = LogKit.log(
             new LogKit().open(),
             new LogConfig(

@@ -1,16 +1,17 @@
-package io.jofka.node.metadata;
+package io.jofka.node.links.machine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.links.proto.LinkedTopicRow;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.TopicImage;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads from an image which topics are copies that links keep. */
-public final class LinkTables {
-    /** The table with the links and their topics. */
-    public static final String STATE = "links";
-
+public final class LinkedTopics {
     /** Prefix of the rows of topics, by name. */
     public static final String TOPIC = "topic/";
 
@@ -40,11 +41,12 @@ public final class LinkTables {
             "segment.bytes",
             "segment.ms");
 
-    private LinkTables() {}
+    private LinkedTopics() {}
 
     /** The row with this name, which may be that of a topic that was deleted. */
     public static Optional<LinkedTopicRow> row(ClusterImage image, String topic) {
-        return Optional.ofNullable(image.table(STATE).rows().get(TOPIC + topic)).map(LinkTables::decode);
+        return Optional.ofNullable(image.table(FeatureTable.LINKS).rows().get(TOPIC + topic))
+                .map(LinkedTopics::decode);
     }
 
     /** The row of a topic that is a copy; empty for all other topics. */

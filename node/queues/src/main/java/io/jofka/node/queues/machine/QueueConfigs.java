@@ -1,17 +1,20 @@
-package io.jofka.node.metadata.config;
+package io.jofka.node.queues.machine;
 
 import static io.jofka.node.metadata.config.KeyRow.flag;
 import static io.jofka.node.metadata.config.KeyRow.intAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.config.ConfigCheck.Matching;
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
+import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
+import io.jofka.node.metadata.config.GroupConfigs;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The keys of {@link GroupConfigs} that apply to queues. Those that begin with {@code queue.} are not Kafka's. */
-public final class QueueConfigs {
+/** The keys in the configuration of groups that apply to queues. Those that begin with {@code queue.} are not Kafka's. */
+public final class QueueConfigs implements FeatureRules {
     private static final Pattern RESET = Pattern.compile(
             "latest|earliest|by_duration:P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?",
             Pattern.CASE_INSENSITIVE);
@@ -42,7 +45,7 @@ public final class QueueConfigs {
     public static final ConfigKey SESSION_TIMEOUT = intAtLeast("share.session.timeout.ms", "45000", 1)
             .honoured("Time without a heartbeat after which a share consumer is removed and its records are released.");
     public static final ConfigKey DEAD_LETTER_TOPIC = row(
-                    "errors.deadletterqueue.topic.name",
+                    GroupConfigs.DEAD_LETTER_TOPIC,
                     ValueType.STRING,
                     "",
                     new Matching(Pattern.compile("(?!__).*"), "a name that does not begin with __"))
@@ -118,5 +121,8 @@ public final class QueueConfigs {
             RATE,
             RATE_PERIOD);
 
-    private QueueConfigs() {}
+    @Override
+    public List<ConfigKey> groupKeys() {
+        return ALL;
+    }
 }

@@ -1,4 +1,4 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.tier.machine;
 
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;

@@ -1,9 +1,14 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.tier.machine;
 
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureRules;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
@@ -14,13 +19,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Kafka's rules for the settings of tiered topics. Pure. */
-record TierRules(MetadataImage image, EffectiveConfigs defaults) {
+/** What tiering and restores add to the controller, with Kafka's rules for the settings of tiered topics. Pure. */
+public final class TierRules implements FeatureRules {
     private static final String ENABLE = "remote.storage.enable";
     private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
 
+    @Override
+    public String table() {
+        return TierTables.STATE;
+    }
+
+    @Override
+    public Optional<Decision<?>> decide(MetadataImage image, MetadataLimits limits, MetadataCommand<?> command) {
+        return switch (command) {
+            case MetadataCommand.CommitRemote commit -> Optional.of(TierDecisions.commit(image, commit));
+            case MetadataCommand.Restore restore -> Optional.of(new RestoreDecisions(limits).restore(image, restore));
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<String> newTopicProblem(MetadataImage image, EffectiveConfigs defaults, NewTopic topic) {
+        return isEnabled(image, topic.configs())
+                ? problem(topic.name(), defaults.settings(image, topic.configs()))
+                : Optional.empty();
+    }
+
+    @Override
+    public void createTopic(MetadataImage image, NewTopic topic, List<MetadataRecord> records) {
+        if (isEnabled(image, topic.configs())) {
+            TierDecisions.activate(image, topic.id(), records);
+        }
+    }
+
+    @Override
+    public void deleteTopic(MetadataImage image, TopicImage topic, List<MetadataRecord> records) {
+        TierDecisions.retire(image, topic, records);
+    }
+
     /** Without a store, the key is stored without effect, until it is set again in a cluster that has one. */
-    static boolean isEnabled(MetadataImage image, Map<String, String> configs) {
+    private static boolean isEnabled(MetadataImage image, Map<String, String> configs) {
         return isTrue(configs, ENABLE) && TierTables.generation(image).isPresent();
     }
 
@@ -29,17 +67,23 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
     }
 
     /** Adds the records that turn tiering on or off with a change of settings, or returns why it is refused. */
-    Optional<String> alter(
-            TopicImage topic, List<ConfigOp> ops, Map<String, String> after, List<MetadataRecord> records) {
+    @Override
+    public Optional<String> alterTopic(
+            MetadataImage image,
+            EffectiveConfigs defaults,
+            TopicImage topic,
+            List<ConfigOp> ops,
+            Map<String, String> after,
+            List<MetadataRecord> records) {
         if (TierTables.activation(image, topic.id()).isPresent()) {
             if (isEnabled(image, after)) {
-                return problem(topic.name(), after);
+                return problem(topic.name(), defaults.settings(image, after));
             }
             if (!isTrue(after, DELETE_ON_DISABLE)) {
                 return Optional.of("Turning " + ENABLE + " off deletes the remote records, so it needs "
                         + DELETE_ON_DISABLE + "=true. To keep them and stop uploads, set remote.log.copy.disable=true");
             }
-            if (wouldLoseRetainedRecords(topic, after)) {
+            if (wouldLoseRetainedRecords(image, topic, defaults.settings(image, after))) {
                 return Optional.of(
                         "Local retention keeps all records of this topic, but a replica that has moved or was restored has the older ones only"
                                 + " in the store, and turning " + ENABLE
@@ -49,7 +93,7 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
             TierDecisions.retire(image, topic, records);
         } else if (isEnabled(image, after)
                 && ops.stream().anyMatch(op -> op.key().equals(ENABLE))) {
-            Optional<String> problem = problem(topic.name(), after);
+            Optional<String> problem = problem(topic.name(), defaults.settings(image, after));
             if (problem.isPresent()) {
                 return problem;
             }
@@ -59,8 +103,7 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
     }
 
     /** The metadata does not say where the local logs start, so any remote record may be the only copy. */
-    private boolean wouldLoseRetainedRecords(TopicImage topic, Map<String, String> configs) {
-        TopicSettings settings = defaults.settings(image, configs);
+    private static boolean wouldLoseRetainedRecords(MetadataImage image, TopicImage topic, TopicSettings settings) {
         return settings.tiering().localRetentionMs() == settings.retentionMs()
                 && settings.tiering().localRetentionBytes() == settings.retentionBytes()
                 && topic.partitions().stream()
@@ -69,12 +112,8 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
                         .anyMatch(RemoteLog::hasRecords);
     }
 
-    /** Why a topic cannot have these settings, whose values are valid one by one. */
-    Optional<String> problem(String topic, Map<String, String> configs) {
-        if (!isEnabled(image, configs)) {
-            return Optional.empty();
-        }
-        TopicSettings settings = defaults.settings(image, configs);
+    /** Why a tiered topic cannot have these settings, whose values are valid one by one. */
+    private static Optional<String> problem(String topic, TopicSettings settings) {
         if (settings.compact() || TopicNames.isInternal(topic)) {
             return Optional.of(ENABLE + "=true is not supported for compacted or internal topics");
         }

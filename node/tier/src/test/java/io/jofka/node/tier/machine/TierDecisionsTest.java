@@ -1,4 +1,4 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.tier.machine;
 
 import static io.jofka.node.metadata.decide.MachineFixture.accepted;
 import static io.jofka.node.metadata.decide.MachineFixture.faultOf;
@@ -18,6 +18,7 @@ import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TierDecisionsTest {
     private static final String ON = "remote.storage.enable=true";
 
-    private final MachineFixture cluster = new MachineFixture().nodes(1);
+    private final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(1);
     private final TopicPartition partition = new TopicPartition(
             accepted(cluster.create(cluster.topic("t", Map.of("remote.storage.enable", "true"))))
                     .id(),

@@ -1,4 +1,4 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.tier.machine;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
@@ -12,12 +12,13 @@ import io.jofka.node.metadata.MetadataRecord.Partition;
 import io.jofka.node.metadata.MetadataRecord.TableChange;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.decide.ReplicaPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Decides restores: adapts a lost cluster's metadata records to this cluster and validates them. Pure. */
-record RestoreDecisions(MetadataLimits limits, PartitionDecisions partitions) {
+record RestoreDecisions(MetadataLimits limits) {
     Decision<Outcome<Long>> restore(MetadataImage image, MetadataCommand.Restore command) {
         ReplicaPlacement placement = new ReplicaPlacement(image);
         if (image.table(TierTables.RESTORE).revision() != command.revision()) {
@@ -57,10 +58,10 @@ record RestoreDecisions(MetadataLimits limits, PartitionDecisions partitions) {
         return new Decision<>(records, new Outcome.Ok<>(command.revision() + 1));
     }
 
-    private PartitionImage placeReplicas(MetadataImage image, ReplicaPlacement placement, PartitionImage old) {
+    private static PartitionImage placeReplicas(MetadataImage image, ReplicaPlacement placement, PartitionImage old) {
         List<Integer> replicas =
                 placement.place(old.partition(), Math.clamp(old.replicas().size(), 1, placement.brokers()));
-        PartitionImage fresh = partitions.newPartition(image, old.partition(), replicas);
+        PartitionImage fresh = ReplicaPlacement.newPartition(image, old.partition(), replicas);
         return new PartitionImage(
                 old.partition(),
                 replicas,

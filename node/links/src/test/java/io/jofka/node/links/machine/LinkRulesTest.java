@@ -1,4 +1,4 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.links.machine;
 
 import static io.jofka.node.metadata.decide.MachineFixture.accepted;
 import static io.jofka.node.metadata.decide.MachineFixture.faultOf;
@@ -10,11 +10,12 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.CopyEpochs;
-import io.jofka.node.metadata.LinkTables;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.proto.LinkedTopicRow;
+import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class LinkDecisionsTest {
-    private final MachineFixture cluster = new MachineFixture().nodes(2);
+class LinkRulesTest {
+    private final MachineFixture cluster = new MachineFixture(new LinkRules()).nodes(2);
     private final LinkedTopicRow.Builder row = LinkedTopicRow.newBuilder()
             .setLink("old")
             .setTopicId(
@@ -32,9 +33,11 @@ class LinkDecisionsTest {
 
     private Outcome<Long> store(Optional<LinkedTopicRow.Builder> value) {
         return cluster.run(new MetadataCommand.ChangeTable(
-                LinkTables.STATE,
-                cluster.image.table(LinkTables.STATE).revision(),
-                Map.of(LinkTables.TOPIC + "orders", value.map(one -> one.build().toByteString()))));
+                FeatureTable.LINKS,
+                cluster.image.table(FeatureTable.LINKS).revision(),
+                Map.of(
+                        LinkedTopics.TOPIC + "orders",
+                        value.map(one -> one.build().toByteString()))));
     }
 
     private List<Integer> epochs() {

@@ -1,4 +1,4 @@
-package io.jofka.node.metadata.decide;
+package io.jofka.node.tier.machine;
 
 import static io.jofka.node.metadata.decide.MachineFixture.accepted;
 import static io.jofka.node.metadata.decide.MachineFixture.faultOf;
@@ -13,6 +13,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoreDecisionsTest {
     private static final UUID ID = new UUID(77, 77);
 
-    private final MachineFixture cluster = new MachineFixture().nodes(2);
+    private final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(2);
 
     private Outcome<Long> restore(long revision) {
         return cluster.run(new MetadataCommand.Restore(

@@ -1,0 +1,5 @@
+/** The controller's decisions on tiered topics and restores. Pure. Start with {@code TierRules}. */
+@NullMarked
+package io.jofka.node.tier.machine;
+
+import org.jspecify.annotations.NullMarked;
