@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
@@ -15,6 +17,10 @@ import java.util.stream.Collectors;
  * majority. Thread-safe.
  */
 final class ControllerWait {
+    private static final System.Logger LOGGER = System.getLogger(NodeCore.class.getName());
+    private static final int FIRST_REPORT_S = 5;
+    private static final int REPORT_S = 10;
+
     private final Map<Integer, Peer> others;
     private final IntFunction<Optional<String>> failures;
     private final CompletableFuture<Void> found = new CompletableFuture<>();
@@ -31,8 +37,11 @@ final class ControllerWait {
         return missingIds().stream().map(this::address).collect(Collectors.joining(","));
     }
 
-    /** Ends the reports when the wait ends. */
-    void reportBy(Future<?> reports) {
+    /** Logs whom the node waits for, until the wait ends. */
+    void reportOn(ScheduledExecutorService ticker) {
+        LOGGER.log(System.Logger.Level.INFO, "waiting for the cluster's controllers");
+        Future<?> reports = ticker.scheduleWithFixedDelay(
+                () -> LOGGER.log(System.Logger.Level.INFO, report()), FIRST_REPORT_S, REPORT_S, TimeUnit.SECONDS);
         var _ = found.thenRun(() -> reports.cancel(false));
     }
 

@@ -32,16 +32,9 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.observe.Observe;
 import io.jofka.node.peer.PeerNetwork;
-import io.jofka.node.rest.CorsFilter;
-import io.jofka.node.rest.ProblemWriter;
-import io.jofka.node.rest.RequestIds;
-import io.jofka.node.rest.ShutdownFilter;
-import io.jofka.node.rest.StartingFilter;
-import io.jofka.node.rest.TransportFaults;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.rest.data.exchange.ResponseSender;
-import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.server.Beans;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
@@ -82,8 +75,6 @@ final class NodeCore implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(NodeCore.class.getName());
     private static final int DRAIN_MS = 5_000;
     private static final int REGISTER_MS = 600_000;
-    private static final int FIRST_REPORT_S = 5;
-    private static final int REPORT_S = 10;
 
     private final Settings settings;
     private final NodeAddresses addresses;
@@ -94,14 +85,10 @@ final class NodeCore implements AutoCloseable {
     private final NodeContext node;
     private final NodeHealth health = new NodeHealth();
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final ProblemWriter problems;
-    private final CorsFilter cors;
+    private final RestFilters filters;
     private final RestListener rest;
-    private final RequestIds requestIds;
     private final LivePlane live;
     private final DemoLoads demo;
-    private final ConnectionGuard connections;
-    private final ShutdownFilter writes;
     private final MetadataPlane metadata;
     private final MetadataCopy metadataCopy;
     private final UserAccess access;
@@ -136,13 +123,8 @@ final class NodeCore implements AutoCloseable {
         EventLog events = live.events();
         node = new NodeContext(nodeId, clock, random, events, metrics);
         node.memory().registerMetrics(metrics);
-        connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock, node.memory());
-        requestIds = new RequestIds(random);
-        problems = new ProblemWriter(nodeId, requestIds);
-        writes = new ShutdownFilter(problems, clock);
-        cors = new CorsFilter(NodeConfigFactory.allowedOrigins(settings));
-        rest = new RestListener(
-                settings, connections, new TransportFaults(problems, requestIds, cors), tls.forClients());
+        filters = RestFilters.of(settings, node);
+        rest = new RestListener(settings, filters.connections(), filters.faults(), tls.forClients());
         ClusterSettings cluster = ClusterSettings.of(settings);
         alone = cluster.isAlone(nodeId);
         peers = alone ? null : peerNetwork(cluster, opened);
@@ -226,13 +208,7 @@ final class NodeCore implements AutoCloseable {
                     "The node " + e.getMessage() + ". Set jofka.peer.port to use others (this port and the next one).",
                     e);
         }
-        LOGGER.log(System.Logger.Level.INFO, "waiting for the cluster's controllers");
-        ScheduledFuture<?> reports = ticker.scheduleWithFixedDelay(
-                () -> LOGGER.log(System.Logger.Level.INFO, controllers.report()),
-                FIRST_REPORT_S,
-                REPORT_S,
-                TimeUnit.SECONDS);
-        controllers.reportBy(reports);
+        controllers.reportOn(ticker);
     }
 
     private void loadMetadata() {
@@ -245,7 +221,7 @@ final class NodeCore implements AutoCloseable {
 
     private void sweep() {
         try {
-            connections.sweep();
+            filters.connections().sweep();
             access.audit().flush();
             if (lab != null) {
                 lab.sweep();
@@ -279,7 +255,7 @@ final class NodeCore implements AutoCloseable {
                 DataContext.of(
                         NodeConfigFactory.data(settings),
                         node.clock(),
-                        new ResponseSender(problems, requestIds),
+                        new ResponseSender(filters.problems(), filters.requestIds()),
                         new DataMetrics(metrics, live.traffic()),
                         settings.flag("jofka.rest.trace-headers"),
                         node.memory()),
@@ -333,15 +309,12 @@ final class NodeCore implements AutoCloseable {
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
     Runnable routes(HttpRouting.Builder routing, Beans beans) {
-        routing.addFilter(connections);
-        routing.addFilter(cors);
-        routing.addFilter(writes);
-        routing.addFilter(new StartingFilter(health.started(), problems));
+        filters.addTo(routing, health);
         return new RestRoutes(
                         platform,
                         NodeConfigFactory.rest(settings, addresses.clientHost()),
-                        problems,
-                        requestIds,
+                        filters.problems(),
+                        filters.requestIds(),
                         metrics)
                 .register(routing, extensions, beans);
     }
@@ -382,7 +355,7 @@ final class NodeCore implements AutoCloseable {
                     metadata.quorum(),
                     platform.partitions().replicas(),
                     FeatureContext.find(features, Groups.class).coordinators(),
-                    () -> connections.watched() + kafka.connections(),
+                    () -> filters.connections().watched() + kafka.connections(),
                     metadata.withFailureMonitor(platform.net()),
                     unread -> unread.hasOnlyMarkers(platform.partitions().fetch()));
             health.markOpen(
@@ -445,7 +418,7 @@ final class NodeCore implements AutoCloseable {
         stop.step("demo loads", demo::close);
         stop.step("tails of records", platform.data().streams()::endTails);
         stop.step("live feeds", live::endStreams);
-        stop.step("REST requests", writes::drain);
+        stop.step("REST requests", filters.writes()::drain);
     }
 
     @Override

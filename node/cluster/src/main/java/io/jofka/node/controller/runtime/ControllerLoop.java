@@ -7,22 +7,17 @@ import io.jofka.node.consensus.MetadataLog.Committed;
 import io.jofka.node.controller.FatalFaultListener;
 import io.jofka.node.controller.MetadataHistory;
 import io.jofka.node.metadata.ControllerReply;
-import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PlannedLeaderChanges.Leadership;
-import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.decide.MetadataMachine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -39,9 +34,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>A decision that replaces a running leader is dropped. Its command waits, without holding up others, until that leader has
  * paused its appends, and is then decided again.
- *
- * <p>The published image never goes back: if the engine restarts within the process and replays the log, the image is
- * published again only once the replay has passed it.
  */
 final class ControllerLoop implements MetadataLog.Listener {
     /** Maximum number of queued engine events before the engine has to wait. */
@@ -60,7 +52,6 @@ final class ControllerLoop implements MetadataLog.Listener {
     private final LocalMetadataImages images;
     private final ImageSnapshots snapshots;
     private final MetadataEvents events;
-    private final MetadataHistory history = new MetadataHistory();
     private final Clock clock;
     private final FatalFaultListener faults;
     private final BlockingQueue<LoopEvent> queue = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
@@ -81,7 +72,7 @@ final class ControllerLoop implements MetadataLog.Listener {
     private final List<PendingCall<?>> pausing = new ArrayList<>();
 
     private final List<PendingCall<?>> inFlight = new ArrayList<>();
-    private MetadataImage applied = MetadataImage.empty();
+    private final AppliedMetadata applied;
     private boolean appending;
     private boolean stopped;
 
@@ -100,6 +91,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         this.images = outputs.images();
         this.snapshots = outputs.snapshots();
         this.events = outputs.events();
+        this.applied = new AppliedMetadata(outputs);
         this.clock = clock;
         this.faults = faults;
         this.thread = Thread.ofPlatform().name("jofka-controller").daemon().unstarted(this::run);
@@ -258,70 +250,26 @@ final class ControllerLoop implements MetadataLog.Listener {
         switch (event) {
             case LoopEvent.Call(PendingCall<?> call) -> waiting.add(call);
             case LoopEvent.Paused paused -> onPaused(paused.call(), paused.isReplicated());
-            case LoopEvent.Loaded(MetadataImage image) -> {
-                applied = image;
-                history.loaded(image.index());
-                publish();
-            }
-            case LoopEvent.Commit commit -> apply(commit);
+            case LoopEvent.Loaded(MetadataImage image) -> applied.load(image);
+            case LoopEvent.Commit commit -> applied.apply(commit, firstLeader::isDone);
             case LoopEvent.Leader change -> changeLeader(change);
             case LoopEvent.Appended appended -> completeInFlight(appended);
             case LoopEvent.TakeSnapshot(CompletableFuture<Long> done) -> snapshots.take(images.image(), done);
             case LoopEvent.CatchUp(CompletableFuture<Long> done) ->
-                done.complete(Math.max(applied.index(), images.image().index()));
+                done.complete(Math.max(applied.image().index(), images.image().index()));
             case LoopEvent.Stop _ -> stopped = true;
         }
     }
 
-    private void apply(LoopEvent.Commit commit) {
-        ImageReplay replay = new ImageReplay(applied);
-        List<MetadataRecord> records = new ArrayList<>(commit.records().size());
-        long bytes = 0;
-        for (Committed committed : commit.records()) {
-            if (committed.index() > applied.index()) {
-                MetadataRecord record = RecordCodec.record(committed.bytes());
-                replay.replay(record, committed.index(), commit.term());
-                records.add(record);
-                bytes += committed.bytes().length;
-            }
-        }
-        MetadataImage before = applied;
-        applied = replay.image();
-        snapshots.applied(bytes);
-        addToHistory(records, commit.term(), before);
-        if (publish() && firstLeader.isDone()) {
-            events.committed(records, before, applied);
-        }
-    }
-
-    private void addToHistory(List<MetadataRecord> records, int atTerm, MetadataImage before) {
-        long index = applied.index() - records.size();
-        for (MetadataRecord record : records) {
-            Optional<UUID> topic = MetadataEvents.topic(record);
-            String name = topic.flatMap(id -> applied.topic(id).or(() -> before.topic(id)))
-                    .map(TopicImage::name)
-                    .orElse("");
-            history.add(new MetadataHistory.Entry(++index, atTerm, record, name));
-        }
-    }
-
     MetadataHistory history() {
-        return history;
-    }
-
-    private boolean publish() {
-        if (applied.index() <= images.image().index()) {
-            return false;
-        }
-        images.publish(applied);
-        return true;
+        return applied.history();
     }
 
     private void changeLeader(LoopEvent.Leader change) {
         leader = change.node();
         term = change.term();
         events.leader(leader, term);
-        if (leader == nodeId && applied.clusterId().isEmpty()) {
+        if (leader == nodeId && applied.image().clusterId().isEmpty()) {
             nameCluster();
         } else if (leader >= 0) {
             firstLeader.complete(leader);
@@ -348,7 +296,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         if (appending || leader != nodeId || waiting.isEmpty()) {
             return;
         }
-        MetadataImage image = applied;
+        MetadataImage image = applied.image();
         AppendBatch batch = new AppendBatch();
         while (!waiting.isEmpty() && batch.bytes() < BATCH_BYTES) {
             PendingCall<?> call = waiting.element();
@@ -423,7 +371,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         appending = false;
         Throwable failure = appended.failure();
         if (failure == null) {
-            if (applied.index() < appended.index()) {
+            if (applied.image().index() < appended.index()) {
                 throw new IllegalStateException("index " + appended.index() + " was committed but not applied");
             }
             List<PendingCall<?>> unfinished = inFlight.stream()

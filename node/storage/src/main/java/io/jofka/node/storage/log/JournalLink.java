@@ -29,7 +29,7 @@ final class JournalLink {
     private volatile boolean flushRequested;
 
     /** How far the journal has made the log durable. */
-    private volatile LogInternals.@Nullable FlushPoint journaled;
+    private volatile @Nullable FlushPoint journaled;
 
     /** 0 without an id. */
     @GuardedBy("this")
@@ -47,10 +47,10 @@ final class JournalLink {
     }
 
     /** How far the log is durable, in its segments or in the journal. */
-    LogInternals.FlushPoint durablePoint() {
+    FlushPoint durablePoint() {
         // read in this order: an invalidation advances the flush point before it clears the journaled one
-        LogInternals.FlushPoint inJournal = journaled;
-        LogInternals.FlushPoint inSegments = log.flushPoint();
+        FlushPoint inJournal = journaled;
+        FlushPoint inSegments = log.flushPoint();
         return inJournal != null && inJournal.offset() > inSegments.offset() ? inJournal : inSegments;
     }
 
@@ -69,7 +69,7 @@ final class JournalLink {
             return null;
         }
         mayHaveEntries = true;
-        LogInternals.FlushPoint before = journaled;
+        FlushPoint before = journaled;
         int stored = before != null && before.segmentBase() == active.baseOffset() ? before.position() : 0;
         int from = Math.min(Math.max(stored, active.flushedBytes), extent.sizeBytes());
         return new UnflushedRange(
@@ -89,7 +89,7 @@ final class JournalLink {
         if (range.segment() != attached || range.entry().logId() != id || log.isClosed()) {
             return false;
         }
-        journaled = LogInternals.FlushPoint.all(range.segment().baseOffset(), range.extent());
+        journaled = FlushPoint.all(range.segment().baseOffset(), range.extent());
         log.markChanged();
         return true;
     }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -243,46 +242,9 @@ public final class LogDirectory implements AutoCloseable {
     public Log openLog(TopicPartition partition, LogConfig config) {
         LogTable.Entry entry = logs.find(partition, offline().isEmpty())
                 .orElseThrow(() -> DirectoryHealth.damaged("There is no log " + partition + " in " + context.root()));
-        LogPaths paths = new LogPaths(context, partition);
-        LogState state = entry.state();
-        SegmentLog log = ensureDirectory(paths)
-                        && entry.trusted()
-                        && state != null
-                        && state.clean()
-                        && !hasSwap(paths, config, state)
-                ? SegmentLog.fromState(paths, config, state)
-                : new LogRecovery(paths, config, state).recover();
-        log.internals().restoreTruncationMarker(entry.truncationMarker());
-        report(log);
+        SegmentLog log = new LogOpener(context).open(partition, entry, config);
         logs.register(partition, log);
         return log;
-    }
-
-    /** Returns false if the folder was missing. */
-    private boolean ensureDirectory(LogPaths paths) {
-        try {
-            if (context.disk().exists(paths.directory())) {
-                return true;
-            }
-            context.disk().createDirectories(paths.directory());
-            context.disk().flushDirectory(context.root());
-            return false;
-        } catch (IOException failure) {
-            throw paths.writeFailed("create the folder", failure);
-        }
-    }
-
-    /**
-     * Whether a compaction was left unfinished because the disk was full. Only earlier versions mark such a log as
-     * clean. Skips logs that were never compacted.
-     */
-    private static boolean hasSwap(LogPaths paths, LogConfig config, LogState state) {
-        try {
-            return (config.compact() || state.cleanedTo() > 0)
-                    && new SwapRecovery(paths, config.indexIntervalBytes()).isDue();
-        } catch (IOException failure) {
-            throw DirectoryHealth.unreadable("the files of " + paths.partition(), failure);
-        }
     }
 
     /** Creates an empty log, durable after its first flush. Throws FULL if the disk is full. */
@@ -317,25 +279,6 @@ public final class LogDirectory implements AutoCloseable {
                             "No space left to write the checkpoint before creating " + partition);
                 }
             }
-        }
-    }
-
-    private void report(SegmentLog log) {
-        Log.RecoveryReport report = log.recovery();
-        if (report.damagedAt() >= 0 || report.cutBytes() > 0) {
-            String message = report.damagedAt() >= 0
-                    ? "A log is damaged and rejects appends until it is repaired"
-                    : "The torn tail of a log was truncated after a crash";
-            LOG.log(System.Logger.Level.WARNING, message + ": " + log.partition() + ", " + report);
-            context.events()
-                    .publish(
-                            report.damagedAt() >= 0 ? "log.damaged" : "log.tail-cut",
-                            message,
-                            Map.of(
-                                    "partition", log.partition().toString(),
-                                    "cutBytes", report.cutBytes(),
-                                    "damagedAt", report.damagedAt(),
-                                    "detail", report.detail()));
         }
     }
 

@@ -21,7 +21,7 @@ final class LogFlusher {
                 extent = all[all.length - 1].extent();
                 entries = log.beginFlush();
             }
-            LogInternals.FlushPoint before = log.flushPoint();
+            FlushPoint before = log.flushPoint();
             if (before.offset() == extent.endOffset() && entries.isEmpty()) {
                 return before.offset();
             }
@@ -31,7 +31,7 @@ final class LogFlusher {
                 log.abortFlush(entries);
                 throw failure;
             }
-            log.completeFlush(LogInternals.FlushPoint.all(all[all.length - 1].baseOffset(), extent));
+            log.completeFlush(FlushPoint.all(all[all.length - 1].baseOffset(), extent));
             return extent.endOffset();
         }
     }

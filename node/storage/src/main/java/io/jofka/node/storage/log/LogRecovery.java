@@ -1,6 +1,5 @@
 package io.jofka.node.storage.log;
 
-import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.storage.Log.RecoveryReport;
 import io.jofka.node.storage.LogConfig;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class LogRecovery {
     private final LogPaths paths;
     private final LogContext context;
-    private final Disk disk;
+    private final RecoveryCuts cuts;
     private final LogConfig config;
     private final @Nullable LogState state;
 
@@ -50,17 +49,16 @@ final class LogRecovery {
      */
     private long checkpointed;
 
-    private LogInternals.FlushPoint flushPoint = LogInternals.FlushPoint.before(0, 0);
+    private FlushPoint flushPoint = FlushPoint.before(0, 0);
     private boolean flushPointFound;
     private long damagedAt = -1;
-    private long cutBytes;
     private String detail = "";
     private int rebuiltIndexes;
 
     LogRecovery(LogPaths paths, LogConfig config, @Nullable LogState state) {
         this.paths = paths;
         this.context = paths.context();
-        this.disk = context.disk();
+        this.cuts = new RecoveryCuts(paths);
         this.config = config;
         this.state = state;
         this.recorded = new RecordedSegments(paths, List.of(), null, 0);
@@ -96,7 +94,7 @@ final class LogRecovery {
                 .sorted()
                 .toList();
         long start = startMarker.orElse(state != null ? state.startOffset() : bases.isEmpty() ? 0 : bases.getFirst());
-        bases = deleteSegmentsBelow(start, bases);
+        bases = cuts.deleteBelow(start, bases);
         if (!bases.isEmpty() && bases.getFirst() >= checkpointed) {
             // the checkpoint describes deleted records; those after them may have an older epoch
             epochs = EpochTable.EMPTY;
@@ -121,7 +119,7 @@ final class LogRecovery {
         }
         start = Math.max(start, segments.getFirst().baseOffset());
         if (!flushPointFound) {
-            flushPoint = LogInternals.FlushPoint.before(
+            flushPoint = FlushPoint.before(
                     Math.min(durableOffset, end), segments.getLast().baseOffset());
         }
         if (names.contains(LogPaths.ACCEPTED)) {
@@ -160,22 +158,12 @@ final class LogRecovery {
         return OptionalLong.of(start);
     }
 
-    private List<Long> deleteSegmentsBelow(long start, List<Long> bases) throws IOException {
-        int first = 0;
-        while (first + 1 < bases.size() && bases.get(first + 1) <= start) {
-            disk.deleteIfExists(paths.index(bases.get(first)));
-            disk.deleteIfExists(paths.log(bases.get(first)));
-            first++;
-        }
-        return bases.subList(first, bases.size());
-    }
-
     /**
      * Whether all durable bytes are present although the log ends below the forced offset: offsets may have been
      * missing at its end when it was truncated.
      */
     private boolean hasAllFlushedBytes() {
-        LogInternals.FlushPoint point = state == null ? flushPoint : state.flushPoint();
+        FlushPoint point = state == null ? flushPoint : state.flushPoint();
         Segment last = segments.getLast();
         return durableOffset == point.offset()
                 && last.baseOffset() == point.segmentBase()
@@ -188,11 +176,7 @@ final class LogRecovery {
 
     /** All records were below the log start offset: starts an empty log there. */
     private void restart(List<Long> bases, long start) throws IOException {
-        for (long base : bases.reversed()) {
-            disk.deleteIfExists(paths.index(base));
-            disk.deleteIfExists(paths.log(base));
-        }
-        disk.flushDirectory(paths.directory());
+        cuts.deleteAll(bases);
         damagedAt = -1;
         beginAt(start);
     }
@@ -209,7 +193,7 @@ final class LogRecovery {
         segments.clear();
         segments.add(Segment.empty(paths, start, context.clock().wallMs()));
         epochs = epochs.from(start).before(start + 1);
-        flushPoint = LogInternals.FlushPoint.before(start, start);
+        flushPoint = FlushPoint.before(start, start);
         flushPointFound = true;
     }
 
@@ -222,7 +206,7 @@ final class LogRecovery {
             }
             // the last file is a closed segment if it ends below the flushed offset, because later ones are missing
             long next = isLast(bases, i) ? durableOffset - 1 : bases.get(i + 1);
-            try (DiskFile file = disk.open(paths.log(base), false)) {
+            try (DiskFile file = context.disk().open(paths.log(base), false)) {
                 long size = file.sizeBytes();
                 if (size > Integer.MAX_VALUE) {
                     markDamaged(base, "segment " + base + " has " + size + " bytes");
@@ -287,7 +271,7 @@ final class LogRecovery {
             incomplete.add(segment);
         }
         if (!entry.epochs().isEmpty() && segment.endOffset() <= durableOffset) {
-            flushPoint = LogInternals.FlushPoint.all(segment.baseOffset(), segment.extent());
+            flushPoint = FlushPoint.all(segment.baseOffset(), segment.extent());
             flushPointFound = true;
         }
     }
@@ -301,14 +285,14 @@ final class LogRecovery {
      * Whether the segment can only have grown since the checkpoint, so that positions in it are still valid. Compaction
      * rewrites closed segments, which have a seal; truncation can make such a segment the active one and removes its seal.
      */
-    private boolean isUnchangedBefore(List<Long> bases, int i, LogInternals.FlushPoint point) throws IOException {
+    private boolean isUnchangedBefore(List<Long> bases, int i, FlushPoint point) throws IOException {
         return isLast(bases, i) && !truncated && !recorded.isSealedAfter(point);
     }
 
     /** Reads a segment; returns false if the log ends in it. */
     private boolean scan(List<Long> bases, int i, DiskFile file, int size) throws IOException {
         long base = bases.get(i);
-        LogInternals.FlushPoint point = state == null ? null : state.flushPoint();
+        FlushPoint point = state == null ? null : state.flushPoint();
         boolean resumes = point != null
                 && recorded.isInCheckpoint(base)
                 && point.segmentBase() == base
@@ -382,7 +366,7 @@ final class LogRecovery {
             int durable = knownPosition >= 0 ? Math.min(knownPosition, end) : end;
             segment.flushedBytes = durable;
             if (!flushPointFound || durableOffset >= base) {
-                flushPoint = new LogInternals.FlushPoint(
+                flushPoint = new FlushPoint(
                         Math.min(durableOffset, scan.nextOffset()),
                         base,
                         durable,
@@ -393,7 +377,7 @@ final class LogRecovery {
                 return true;
             }
             if (!isLast(bases, i) && scan.nextOffset() == bases.get(i + 1)) {
-                trim(file, end, size);
+                cuts.trim(file, end, size);
                 return true;
             }
             classifyInvalidBytes(bases, i, scan, file, size);
@@ -421,18 +405,7 @@ final class LogRecovery {
             return;
         }
         deleteSegmentsFrom(bases, i + 1, "torn at " + location);
-        trim(file, bad, size);
-    }
-
-    /** Truncates the file to {@code end}; the rest is torn, or left over from a write that was undone. */
-    private void trim(DiskFile file, int end, int size) {
-        try {
-            file.truncate(end);
-            file.force();
-        } catch (IOException failure) {
-            throw context.health().takeOffline("truncate the torn tail of " + paths.partition(), failure);
-        }
-        cutBytes += size - end;
+        cuts.trim(file, bad, size);
     }
 
     private static boolean isLast(List<Long> bases, int i) {
@@ -441,14 +414,7 @@ final class LogRecovery {
 
     private void deleteSegmentsFrom(List<Long> bases, int first, String why) throws IOException {
         detail = why;
-        for (int i = bases.size() - 1; i >= first; i--) {
-            try (DiskFile file = disk.open(paths.log(bases.get(i)), false)) {
-                cutBytes += file.sizeBytes();
-            }
-            disk.deleteIfExists(paths.index(bases.get(i)));
-            disk.deleteIfExists(paths.log(bases.get(i)));
-            disk.flushDirectory(paths.directory());
-        }
+        cuts.deleteFrom(bases, first);
     }
 
     private void markDamaged(long offset, String why) {
@@ -492,6 +458,6 @@ final class LogRecovery {
                 log.aborted.truncateAfterCrash(end);
             }
         }
-        return new SegmentLog(log, new RecoveryReport(false, cutBytes, damagedAt, rebuiltIndexes, detail));
+        return new SegmentLog(log, new RecoveryReport(false, cuts.bytes(), damagedAt, rebuiltIndexes, detail));
     }
 }

@@ -20,7 +20,7 @@ record LogState(
         boolean clean,
         long startOffset,
         long endOffset,
-        LogInternals.FlushPoint flushPoint,
+        FlushPoint flushPoint,
         long cleanedTo,
         long damagedAt,
         boolean aborted,
@@ -43,9 +43,9 @@ record LogState(
             }
             // until the damage is repaired, recovery must find it again and not mistake it for a torn tail
             LogInternals.Damage damage = log.damage();
-            LogInternals.FlushPoint durable = log.journal.durablePoint();
-            LogInternals.FlushPoint flushPoint = damage != null && damage.flushedOffset() > durable.offset()
-                    ? LogInternals.FlushPoint.before(damage.flushedOffset(), durable.segmentBase())
+            FlushPoint durable = log.journal.durablePoint();
+            FlushPoint flushPoint = damage != null && damage.flushedOffset() > durable.offset()
+                    ? FlushPoint.before(damage.flushedOffset(), durable.segmentBase())
                     : durable;
             return new LogState(
                     log.paths.partition(),
@@ -123,8 +123,7 @@ record LogState(
         boolean aborted = in.get() != 0;
         long start = in.getLong();
         long end = in.getLong();
-        LogInternals.FlushPoint flushPoint =
-                new LogInternals.FlushPoint(in.getLong(), in.getLong(), in.getInt(), in.getLong());
+        FlushPoint flushPoint = new FlushPoint(in.getLong(), in.getLong(), in.getInt(), in.getLong());
         long cleanedTo = in.getLong();
         long damagedAt = in.getLong();
         int count = in.getInt();

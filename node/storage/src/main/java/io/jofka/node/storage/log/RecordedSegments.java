@@ -142,7 +142,7 @@ final class RecordedSegments {
     }
 
     /** Whether the segment of this point has a seal, other than that of a clean stop at or before the point. */
-    boolean isSealedAfter(LogInternals.FlushPoint point) throws IOException {
+    boolean isSealedAfter(FlushPoint point) throws IOException {
         return sealed().contains(point.segmentBase())
                 && seal(point.segmentBase())
                         .map(Entry::extent)

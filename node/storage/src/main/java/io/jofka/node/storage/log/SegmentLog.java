@@ -46,9 +46,8 @@ final class SegmentLog implements Log {
                     ? Segment.empty(paths, end, now)
                     : new Segment(paths, at.baseOffset(), extent, now);
         }
-        LogInternals.FlushPoint flushPoint = state.flushPoint().offset() > state.endOffset()
-                ? LogInternals.FlushPoint.before(
-                        state.endOffset(), state.flushPoint().segmentBase())
+        FlushPoint flushPoint = state.flushPoint().offset() > state.endOffset()
+                ? FlushPoint.before(state.endOffset(), state.flushPoint().segmentBase())
                 : state.flushPoint();
         LogInternals internals =
                 new LogInternals(paths, config, segments, state.startOffset(), state.epochs(), flushPoint);
@@ -74,7 +73,7 @@ final class SegmentLog implements Log {
     static SegmentLog create(LogPaths paths, LogConfig config) {
         Segment[] segments = {Segment.empty(paths, 0, paths.context().clock().wallMs())};
         LogInternals internals =
-                new LogInternals(paths, config, segments, 0, EpochTable.EMPTY, LogInternals.FlushPoint.before(0, 0));
+                new LogInternals(paths, config, segments, 0, EpochTable.EMPTY, FlushPoint.before(0, 0));
         internals.directoryCreated();
         return new SegmentLog(internals, new RecoveryReport(true, 0, -1, 0, ""));
     }
