@@ -17,11 +17,13 @@ import io.jofka.node.metadata.decide.MachineFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The keys of the platform together with those of all features. */
 final class ConfigKeysTest {
+    private static final String NO_EFFECT = "No effect: ";
+
     private final EffectiveConfigs configs = new EffectiveConfigs(1, Map.of()).with(Features.RULES);
 
     @ParameterizedTest
@@ -52,58 +56,72 @@ final class ConfigKeysTest {
     }
 
     private String page() {
-        StringBuilder text = new StringBuilder("""
+        Set<String> defaults =
+                TopicConfigKeys.table().keys().stream().map(ConfigKey::nodeKey).collect(Collectors.toSet());
+        List<ConfigKey> nodeKeys = NodeConfigKeys.table().keys().stream()
+                .filter(key -> !defaults.contains(key.name()))
+                .toList();
+        return """
             # Topic configuration
 
-            Generated from the table in the code (`TopicConfigKeys`); a test holds this page against it. Names, \
-            defaults and ranges are those of Apache Kafka 4.4; `durability` is ours. A topic's own setting wins over \
-            the node's, then the cluster's dynamic setting under the name in the column *default from*, then the \
-            node's start configuration, then the default below. Keys without effect are accepted because tools set \
-            them.
+            Names, defaults and ranges are those of Apache Kafka 4.4; `durability`, `schema.*` and `queue.*` are \
+            Jofka's own. A topic that does not set a key uses the key in the column *default from*: as set for the \
+            node, or else for the cluster, or else at the node's start. This page is generated from the code.
 
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        TopicConfigKeys.table().keys().forEach(key -> row(text, key));
-        text.append("""
-
+            %s
             ## Nodes and cluster-wide defaults
 
             Set on one node, or with an empty node name for all nodes. Every key of the column *default from* above, \
             and:
 
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        Set<String> defaults =
-                TopicConfigKeys.table().keys().stream().map(ConfigKey::nodeKey).collect(Collectors.toSet());
-        NodeConfigKeys.table().keys().stream()
-                .filter(key -> !defaults.contains(key.name()))
-                .forEach(key -> row(text, key));
-        text.append("""
-
+            %s
             ## Groups
 
             Set on one group, which need not exist yet, at the Kafka port (`kafka-configs.sh --entity-type groups`).
 
-            | key | type | default | valid | default from | meaning |
-            |---|---|---|---|---|---|
-            """);
-        configs.table(NamedConfigs.GROUP).keys().forEach(key -> row(text, key));
+            %s""".formatted(
+                        section(TopicConfigKeys.table().keys()),
+                        section(nodeKeys),
+                        section(configs.table(NamedConfigs.GROUP).keys()));
+    }
+
+    /** A table of the keys that take effect, and a list of the others by their reason. */
+    private static String section(Collection<ConfigKey> keys) {
+        boolean inherit = keys.stream().anyMatch(key -> !key.nodeKey().isEmpty());
+        StringBuilder text = new StringBuilder(
+                inherit
+                        ? "| key | default | valid | default from | meaning |\n|---|---|---|---|---|\n"
+                        : "| key | default | valid | meaning |\n|---|---|---|---|\n");
+        Map<String, StringJoiner> ineffective = new LinkedHashMap<>();
+        for (ConfigKey key : keys) {
+            if (key.doc().startsWith(NO_EFFECT)) {
+                ineffective
+                        .computeIfAbsent(key.doc().substring(NO_EFFECT.length()), _ -> new StringJoiner(", "))
+                        .add(code(key.name()));
+            } else {
+                text.append(row(key, inherit));
+            }
+        }
+        text.append("\nThese keys are accepted because tools set them, but have no effect:\n\n");
+        ineffective.forEach((reason, names) -> text.append("- %s: %s\n".formatted(names, reason)));
         return text.toString();
     }
 
-    private static void row(StringBuilder text, ConfigKey key) {
-        text.append("| `%s` | %s | `%s` | %s | %s | %s |\n"
+    private static String row(ConfigKey key, boolean inherit) {
+        String valid = StartKeys.limitsOf(key)
+                .map(limits -> "between " + code(limits.min().name()) + " and "
+                        + code(limits.max().name()))
+                .orElse(key.check().range());
+        return "| %s | %s | %s | %s%s |\n"
                 .formatted(
-                        key.name(),
-                        key.type().name().toLowerCase(Locale.ROOT),
-                        key.defaultValue(),
-                        StartKeys.limitsOf(key)
-                                .map(limits -> "between `" + limits.min().name() + "` and `"
-                                        + limits.max().name() + "`")
-                                .orElse(key.check().range()),
-                        key.nodeKey().isEmpty() ? "" : "`" + key.nodeKey() + "`",
-                        key.doc()));
+                        code(key.name()),
+                        code(key.defaultValue()),
+                        valid,
+                        inherit ? code(key.nodeKey()) + " | " : "",
+                        key.doc());
+    }
+
+    private static String code(String text) {
+        return text.isEmpty() ? "" : "`" + text + "`";
     }
 }
