@@ -52,7 +52,7 @@ public final class QueueConfigs implements FeatureRules {
             .honoured(
                     "The topic that gets a copy of each dead record. It needs `errors.deadletterqueue.group.enable=true`.");
     public static final ConfigKey COPY_RECORD = flag("errors.deadletterqueue.copy.record.enable", "false")
-            .honoured("Whether such a copy has the key, value and headers of the record, besides its address.");
+            .honoured("Whether a dead letter has the key, value and headers of the record, besides its address.");
     public static final ConfigKey BACKOFF = row(
                     "queue.backoff.ms",
                     ValueType.STRING,
@@ -82,14 +82,14 @@ public final class QueueConfigs implements FeatureRules {
                     "2592000000",
                     new Matching(Pattern.compile("-1|\\d{1,15}"), "milliseconds, or -1"))
             .honoured(
-                    "How long they also keep a dead record, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
+                    "How long the queue holds a dead record, from its death: 30 days by default, or -1 for until it is redriven or discarded.");
     public static final ConfigKey HOLD_FINISHED = row(
                     "queue.hold.finished.ms",
                     ValueType.STRING,
                     "auto",
                     new Matching(Pattern.compile("auto|\\d{1,15}"), "milliseconds, or auto"))
             .honoured(
-                    "How long they also keep a record after it has finished, so that it can be replayed. With `auto`, for its topic's `retention.ms`, unless that topic is compacted or has `retention.bytes`.");
+                    "How long the queue holds a record after it has finished, so that it can be replayed. With `auto`, for its topic's `retention.ms`, unless that topic is compacted or has `retention.bytes`.");
     public static final ConfigKey CONCURRENCY = intAtLeast("queue.concurrency.limit", "0", 0)
             .honoured("Records that all workers together may have locked; 0 for no limit.");
     public static final ConfigKey RATE = intAtLeast("queue.rate.limit", "0", 0)
