@@ -80,8 +80,8 @@ public final class FileDamage {
     /** Indexes, producer snapshots, the index of aborted transactions and whatever else the folder has. */
     private void damageOtherFile(int partition, ReplicaNode victim, List<ReplicaNode> replicas) throws IOException {
         Objects.requireNonNull(victim.broker()).checkpoint();
-        boolean crashes = world.random.nextBoolean();
-        if (crashes) {
+        boolean mayLoseNewestRecords = othersHaveAllCommitted(partition, victim, replicas);
+        if (world.random.nextBoolean()) {
             crash(victim);
         }
         SimulatedDisk disk = victim.disk();
@@ -90,9 +90,8 @@ public final class FileDamage {
                 names.stream().filter(name -> !name.endsWith(".log")).toList();
         if (!others.isEmpty()) {
             String name = others.contains("aborted") && world.random.nextBoolean() ? "aborted" : any(others);
-            boolean keepsCopies = stretch != Long.MAX_VALUE || victim.equals(spared(replicas, 0));
-            if (crashes && keepsCopies && name.endsWith(".journal-id")) {
-                // without it, the records that only the journal has are lost
+            if (name.endsWith(".journal-id") && !mayLoseNewestRecords) {
+                // without it, a power cut before the next checkpoint loses the records that only the journal has
                 return;
             }
             damage(disk, directory(partition).resolve(name), any(List.of(Kind.values())));
@@ -176,7 +175,8 @@ public final class FileDamage {
         // a replica that loses its end needs another one that can lead
         boolean mayLoseEnd = wholeLogIsSpared
                 && world.controller.mayLose(victim.id)
-                && spared.logEnd(partition) >= log.logEndOffset();
+                && spared.logEnd(partition) >= log.logEndOffset()
+                && leaderHasTheEnd(partition, log);
         damage(
                 victim.disk(),
                 file,
@@ -184,6 +184,14 @@ public final class FileDamage {
         if (mayLoseEnd && (crashes || world.controller.hasTwoRequiredReplicas()) && world.random.nextInt(4) == 0) {
             victim.disk().deleteTree(directory(partition));
         }
+    }
+
+    /** Otherwise the spared replica is about to truncate its copy of these records. */
+    private boolean leaderHasTheEnd(int partition, Log log) {
+        ReplicaNode leader =
+                world.nodes.get(world.controller.partition(partition).leader());
+        Log led = leader == null ? null : leader.log(partition);
+        return led != null && led.endOffsetFor(log.latestEpoch()).endOffset() >= log.logEndOffset();
     }
 
     private void damage(SimulatedDisk disk, Path file, Kind kind) throws IOException {
