@@ -84,16 +84,23 @@ public sealed interface LeaderEvent<T> {
      * is the leader epoch that it knows; a fetch with another epoch is ignored. Progress of an earlier incarnation of
      * the node no longer counts.
      *
-     * @param mayJoin whether the controller would add the node to the in-sync replicas: not while it is fenced
-     *     (KIP-841)
      * @param logStart of the follower; {@code Long.MAX_VALUE} for a node of an earlier version, which does not report it
      */
     record FollowerFetched<T>(
-            int node, UUID incarnation, int epoch, long offset, long nowNanos, boolean mayJoin, long logStart)
+            int node, UUID incarnation, int epoch, long offset, long nowNanos, Joining joining, long logStart)
             implements LeaderEvent<T> {
         public FollowerFetched(int node, UUID incarnation, int epoch, long offset, long nowNanos) {
-            this(node, incarnation, epoch, offset, nowNanos, true, Long.MAX_VALUE);
+            this(node, incarnation, epoch, offset, nowNanos, Joining.WHEN_CAUGHT_UP, Long.MAX_VALUE);
         }
+    }
+
+    /** Whether a follower that is not in sync may join the in-sync replicas. */
+    enum Joining {
+        /** The controller would reject it, for example because it is fenced (KIP-841). */
+        NOT_YET,
+        WHEN_CAUGHT_UP,
+        /** It keeps a longer log than this leader began with, and joins to replace it. It fetches nothing, so it cannot catch up. */
+        TO_TAKE_OVER
     }
 
     /** Followers that have not caught up for {@code lagNanos} should leave the in-sync replicas. */

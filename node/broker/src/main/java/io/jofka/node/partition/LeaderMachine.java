@@ -445,10 +445,11 @@ public final class LeaderMachine<T> {
 
     private void fetched(LeaderEvent.FollowerFetched<T> e, List<LeaderEffect<T>> effects) {
         if (e.epoch() == epoch && e.offset() <= end && replicas.isFollower(e.node())) {
-            replicas.fetched(e.node(), e.incarnation(), e.logStart(), e.offset(), end, e.nowNanos());
+            long endToReach = e.joining() == LeaderEvent.Joining.TO_TAKE_OVER ? e.offset() : end;
+            replicas.fetched(e.node(), e.incarnation(), e.logStart(), e.offset(), endToReach, e.nowNanos());
             advanceAndAck(effects);
             // only now, since a proposal holds back the high watermark until it is decided
-            if (e.mayJoin() && e.logStart() >= deletions.requiredStart()) {
+            if (e.joining() != LeaderEvent.Joining.NOT_YET && e.logStart() >= deletions.requiredStart()) {
                 // a joining replica needs all committed records, and all that this leader began with (KIP-101)
                 long needed = Math.max(highWatermark, epochStart);
                 replicas.maybeExpand(e.node(), e.offset(), needed, rules.minInsyncReplicas(), e.nowNanos())

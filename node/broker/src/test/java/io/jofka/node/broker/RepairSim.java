@@ -53,13 +53,13 @@ class RepairSim {
 
     @Test
     void damageIsRepairedAndNeverSpreads() {
-        Seeds.of(200, 70, 284, 1053, 1757, 2541, 3865, 11092, 11930)
+        Seeds.of(200, 70, 284, 1053, 1683, 1757, 2541, 3865, 10759, 11092, 11834, 11930, 12729, 16909)
                 .forEach(seed -> run(seed, UnaryOperator.identity()));
     }
 
     /** Each bug is a method of {@link LogIntegrity} that does nothing, or always answers the same. */
     @ParameterizedTest
-    @CsvSource({"needsRepair,false,damaged,8", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,2"})
+    @CsvSource({"needsRepair,false,damaged,8", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,10"})
     @Tag("slow")
     void plantedBugIsFound(String method, @Nullable Boolean response, String violation, long pinned) {
         UnaryOperator<Log> planted = log -> replacing(

@@ -27,7 +27,8 @@ final class DeletionsTest {
     }
 
     private void fetch(int node, long logStart) {
-        leader.step(new LeaderEvent.FollowerFetched<>(node, Leader.LIFE, 7, 5, 0, true, logStart));
+        leader.step(new LeaderEvent.FollowerFetched<>(
+                node, Leader.LIFE, 7, 5, 0, LeaderEvent.Joining.WHEN_CAUGHT_UP, logStart));
     }
 
     private List<String> responses() {

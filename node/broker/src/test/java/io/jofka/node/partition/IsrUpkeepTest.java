@@ -45,7 +45,7 @@ final class IsrUpkeepTest {
     @Test
     void whoStartsOrLeavesIsNotProposed() {
         Leader leader = leader(Set.of(1));
-        leader.step(new LeaderEvent.FollowerFetched<>(2, Leader.LIFE, 7, 0, 0, false, 0));
+        leader.step(new LeaderEvent.FollowerFetched<>(2, Leader.LIFE, 7, 0, 0, LeaderEvent.Joining.NOT_YET, 0));
         assertThat(leader.proposed, empty());
         leader.append("a", Headers.plain(1), Ack.ALL);
         assertThat(leader.done("a").lastOffset(), is(0L));

@@ -17,6 +17,7 @@ import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.partition.LeaderEvent.Joining;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
@@ -142,8 +143,9 @@ final class FollowerFetchHandler {
                         resign(leader, from, position.getKeepsCommitted());
                     } else if (error.getDiverged().getNothingCommitted()) {
                         // it has all that this leader began with, and can take over once it is in sync
-                        leader.step(fetched(
-                                from, incarnation, position, error.getDiverged().getEndOffset(), mayJoin));
+                        long commonEnd = error.getDiverged().getEndOffset();
+                        Joining joining = mayJoin ? Joining.TO_TAKE_OVER : Joining.NOT_YET;
+                        leader.step(fetched(from, incarnation, position, commonEnd, joining));
                     }
                 }
                 continue;
@@ -162,8 +164,8 @@ final class FollowerFetchHandler {
                     .countSettledFetch(from, !position.getDoubtful() && leader.knowsHighWatermark(leader.offsets()));
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isThrottled(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
-                leader.step(fetched(
-                        from, incarnation, position, position.getOffset(), mayJoin && !awaitsHandover(from, leader)));
+                Joining joining = mayJoin && !awaitsHandover(from, leader) ? Joining.WHEN_CAUGHT_UP : Joining.NOT_YET;
+                leader.step(fetched(from, incarnation, position, position.getOffset(), joining));
             }
         }
     }
@@ -179,9 +181,9 @@ final class FollowerFetchHandler {
     }
 
     private LeaderEvent<LeaderCommand> fetched(
-            int from, UUID incarnation, ReplicaPosition position, long offset, boolean mayJoin) {
+            int from, UUID incarnation, ReplicaPosition position, long offset, Joining joining) {
         return new LeaderEvent.FollowerFetched<>(
-                from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), mayJoin, logStart(position));
+                from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), joining, logStart(position));
     }
 
     /** Delays a follower that is not electable: its fetches could commit records before a longer log is found. */
