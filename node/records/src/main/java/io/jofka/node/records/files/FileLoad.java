@@ -8,6 +8,7 @@ import io.jofka.node.records.produce.ChunkedProduce;
 import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.StrictGzip;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import java.io.EOFException;
@@ -91,7 +92,7 @@ final class FileLoad {
                 checkRecords(maxRecords);
             }
             return Optional.empty();
-        } catch (InvalidFile invalid) {
+        } catch (InvalidFile | StrictGzip.TrailingData invalid) {
             return Optional.of(located(Problem.of(Fault.INVALID_BODY, String.valueOf(invalid.getMessage()))));
         } catch (EOFException | ZipException damaged) {
             return Optional.of(located(Problem.of(Fault.INVALID_BODY, "The compressed data is cut off or damaged.")));

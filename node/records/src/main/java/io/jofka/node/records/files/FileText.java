@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jofka.api.json.Utf8;
+import io.jofka.node.rest.data.exchange.StrictGzip;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,7 +9,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -125,13 +124,13 @@ public final class GzipDecoding implements ContentEncoding {
 
     /** Decompresses while comparing input and output sizes. */
     private static final class Inflating extends InputStream {
-        private final Counting source;
+        private final InputStream source;
         private final int maxRatio;
-        private @Nullable GZIPInputStream gzip;
+        private @Nullable StrictGzip gzip;
         private long inflated;
 
         Inflating(InputStream source, int maxRatio) {
-            this.source = new Counting(source);
+            this.source = source;
             this.maxRatio = maxRatio;
         }
 
@@ -144,15 +143,15 @@ public final class GzipDecoding implements ContentEncoding {
         @Override
         public int read(byte[] target, int from, int size) throws IOException {
             try {
-                GZIPInputStream open = gzip;
+                StrictGzip open = gzip;
                 if (open == null) {
                     // Created on first use, because the constructor reads from the source.
-                    open = new CompleteGzipStream(source);
+                    open = new StrictGzip(source, BUFFER_BYTES);
                     gzip = open;
                 }
                 int count = open.read(target, from, size);
                 inflated += Math.max(0, count);
-                if (inflated > FREE_BYTES && inflated / Math.max(1, source.count) > maxRatio) {
+                if (inflated > FREE_BYTES && inflated / Math.max(1, open.packedBytes()) > maxRatio) {
                     throw new BadEncoding(
                             Fault.BODY_TOO_LARGE,
                             "The body decompresses to more than " + maxRatio + " times its size.");
@@ -163,68 +162,6 @@ public final class GzipDecoding implements ContentEncoding {
             } catch (ZipException | EOFException e) {
                 throw new BadEncoding(Fault.MALFORMED_REQUEST, "The body is not valid gzip, or is incomplete.");
             }
-        }
-
-        @Override
-        public void close() throws IOException {
-            source.close();
-        }
-    }
-
-    /** Fails where the JDK's stream would ignore the rest of the body: after a member, if no valid header follows. */
-    private static final class CompleteGzipStream extends GZIPInputStream {
-        private static final int TRAILER_BYTES = 8;
-
-        private final Counting source;
-        private long filledCount;
-
-        CompleteGzipStream(Counting source) throws IOException {
-            super(source, BUFFER_BYTES);
-            this.source = source;
-        }
-
-        @Override
-        protected void fill() throws IOException {
-            super.fill();
-            filledCount = source.count;
-        }
-
-        @Override
-        public int read(byte[] target, int from, int size) throws IOException {
-            int count = super.read(target, from, size);
-            if (count < 0 && inf.getRemaining() + source.count - filledCount > TRAILER_BYTES) {
-                throw new ZipException("bytes after the last member");
-            }
-            return count;
-        }
-    }
-
-    /** Counts the compressed bytes read. */
-    private static final class Counting extends InputStream {
-        private final InputStream source;
-        private long count;
-
-        Counting(InputStream source) {
-            this.source = source;
-        }
-
-        @Override
-        public int read() throws IOException {
-            int value = source.read();
-            count += value < 0 ? 0 : 1;
-            return value;
-        }
-
-        @Override
-        public int read(byte[] target, int from, int size) throws IOException {
-            int read = source.read(target, from, size);
-            count += Math.max(0, read);
-            return read;
-        }
-
-        @Override
-        public int available() throws IOException {
-            return source.available();
         }
 
         @Override

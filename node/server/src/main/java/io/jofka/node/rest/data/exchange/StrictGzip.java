@@ -1,17 +1,28 @@
-package io.jofka.node.records.files;
+package io.jofka.node.rest.data.exchange;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /** Unpacks all members of a gzip file. The JDK alone takes a damaged header of a later member for the end of the file. */
-final class StrictGzip extends GZIPInputStream {
+public final class StrictGzip extends GZIPInputStream {
     private static final int TRAILER_BYTES = 8;
 
-    private final Source source;
+    /** The last member is followed by other bytes. */
+    public static final class TrailingData extends ZipException {
+        private static final long serialVersionUID = 1;
 
-    StrictGzip(InputStream packed, int bufferBytes) throws IOException {
+        TrailingData() {
+            super("The compressed data is followed by a damaged part or by data that is not gzip.");
+        }
+    }
+
+    private final Source source;
+    private long filledCount;
+
+    public StrictGzip(InputStream packed, int bufferBytes) throws IOException {
         this(new Source(packed), bufferBytes);
     }
 
@@ -23,21 +34,24 @@ final class StrictGzip extends GZIPInputStream {
     @Override
     protected void fill() throws IOException {
         super.fill();
-        source.sinceFill = 0;
+        filledCount = source.count;
     }
 
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
         int count = super.read(bytes, from, length);
-        if (count < 0 && inf.getRemaining() + source.sinceFill > TRAILER_BYTES) {
-            throw new InvalidFile("The compressed data is followed by a damaged part or by data that is not gzip.");
+        if (count < 0 && inf.getRemaining() + source.count - filledCount > TRAILER_BYTES) {
+            throw new TrailingData();
         }
         return count;
     }
 
-    /** Counts the bytes of headers and trailers that were not in the buffer. */
+    long packedBytes() {
+        return source.count;
+    }
+
     private static final class Source extends FilterInputStream {
-        private long sinceFill;
+        private long count;
 
         Source(InputStream in) {
             super(in);
@@ -46,15 +60,15 @@ final class StrictGzip extends GZIPInputStream {
         @Override
         public int read() throws IOException {
             int next = super.read();
-            sinceFill += next < 0 ? 0 : 1;
+            count += next < 0 ? 0 : 1;
             return next;
         }
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            int count = super.read(bytes, from, length);
-            sinceFill += Math.max(0, count);
-            return count;
+            int read = super.read(bytes, from, length);
+            count += Math.max(0, read);
+            return read;
         }
 
         /** Older JDKs take a pipe that pauses between two members for the end. */
