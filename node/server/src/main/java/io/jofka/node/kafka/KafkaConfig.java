@@ -23,11 +23,6 @@ public record KafkaConfig(List<BindAddress> binds, int nodeId, KafkaLimits limit
                 List.of(new BindAddress(LISTENER, "127.0.0.1", 9092)), 1, KafkaLimits.defaults(), List.of());
     }
 
-    /** With a single listener. */
-    public KafkaConfig listeningOn(String host, int port) {
-        return listeningOn(List.of(new BindAddress(LISTENER, host, port)));
-    }
-
     public KafkaConfig listeningOn(List<BindAddress> newBinds) {
         return new KafkaConfig(newBinds, nodeId, limits, startConfigs);
     }

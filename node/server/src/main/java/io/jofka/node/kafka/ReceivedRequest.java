@@ -56,8 +56,7 @@ final class ReceivedRequest implements AutoCloseable {
                 header.correlationId(),
                 shared.clock().nanos());
         String clientId = header.clientId();
-        this.call = new RequestContext(
-                api.key(), version, header.correlationId(), clientId == null ? "" : clientId, client, pipelined);
+        this.call = new RequestContext(api.key(), version, clientId == null ? "" : clientId, client, pipelined);
     }
 
     /**

@@ -9,8 +9,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param clientId empty if the client sent none
  * @param pipelined whether an earlier request of the connection is still being carried out
  */
-public record RequestContext(
-        ApiKeys api, short version, int correlationId, String clientId, ClientConnection client, boolean pipelined) {
+public record RequestContext(ApiKeys api, short version, String clientId, ClientConnection client, boolean pipelined) {
     /** Whether the client may use a resource in this request. A denial is reported. */
     public boolean permits(ResourceType type, String name) {
         return client.access().permits(api, type, name);

@@ -38,10 +38,10 @@ public final class MultiPartitionReader {
      */
     Result next(Positions positions, ReadOptions options, RecordSink sink) {
         List<Position> ordered = positions.nextRotation();
-        PageReader.Page page = pages.read(ordered, options, sink);
+        int records = pages.read(ordered, options, sink);
         List<DeletedRange> deletedRanges = new ArrayList<>(0);
         skipDeleted(ordered, deletedRanges);
-        return requireAvailable(ordered, result(ordered, page.records(), page.records(), deletedRanges));
+        return requireAvailable(ordered, result(ordered, records, records, deletedRanges));
     }
 
     /**
@@ -56,13 +56,9 @@ public final class MultiPartitionReader {
     /** Reads a page from the positions in the given order. Never throws a problem for unavailable partitions. */
     public Result read(List<Position> ordered, ReadOptions options, RecordSink sink) {
         List<DeletedRange> deletedRanges = new ArrayList<>(0);
-        PageReader.Page page = pages.read(ordered, options, sink);
-        int records = page.records();
-
-        if (page.records() == 0 && skipDeleted(ordered, deletedRanges)) {
-            page = pages.read(ordered, options, sink);
-            records += page.records();
-
+        int records = pages.read(ordered, options, sink);
+        if (records == 0 && skipDeleted(ordered, deletedRanges)) {
+            records = pages.read(ordered, options, sink);
         } else {
             skipDeleted(ordered, deletedRanges);
         }

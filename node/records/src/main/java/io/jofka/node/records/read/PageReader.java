@@ -48,15 +48,12 @@ final class PageReader {
                 InflationLimits.defaults().maxRatio());
     }
 
-    /** The result of a read. {@code bytes} is the size of the batches read. */
-    record Page(int records, long bytes) {}
-
     /**
      * Reads from the positions in the given order and advances them. Positions whose fetch is rejected are marked and
-     * skipped. Returns when the page is full, when all visible records were read, or when the wait ends without
+     * skipped. Returns the number of records when the page is full, when all visible records were read, or when the wait ends without
      * records.
      */
-    Page read(List<Position> positions, ReadOptions options, RecordSink sink) {
+    int read(List<Position> positions, ReadOptions options, RecordSink sink) {
         CallerAccess caller = CallerAccess.current();
         caller.awaitQuota(QuotaKey.CONSUMER_BYTE_RATE);
         int maxBytes = (int) Math.min(options.maxBytes(), caller.burst(QuotaKey.CONSUMER_BYTE_RATE));
@@ -93,7 +90,7 @@ final class PageReader {
         }
         metrics.read(scanner.records(), bytes);
         caller.recordUsage(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
-        return new Page(scanner.records(), bytes);
+        return scanner.records();
     }
 
     /** At every page, since cursors come from the client, and ACLs may change while it reads. */

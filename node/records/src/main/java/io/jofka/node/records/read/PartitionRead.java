@@ -62,9 +62,9 @@ record PartitionRead(
         long found = new StartOffsetFinder(context, log, partition, options.isolation()).find(spec, offsets);
         StartOffsetFinder.readFrom(spec, found, start -> {
             Position position = new Position(topic, partition, start);
-            PageReader.Page page = pages.read(List.of(position), options, answer);
+            int records = pages.read(List.of(position), options, answer);
             Optional<Rejected> rejected =
-                    Optional.ofNullable(position.rejected()).filter(_ -> page.records() == 0);
+                    Optional.ofNullable(position.rejected()).filter(_ -> records == 0);
             if (rejected.isEmpty()) {
                 write(answer.members(), position);
             }

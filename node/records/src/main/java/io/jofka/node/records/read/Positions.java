@@ -97,10 +97,6 @@ public final class Positions {
                 && topics.getFirst().whole();
     }
 
-    int size() {
-        return topics.stream().mapToInt(t -> t.positions().size()).sum();
-    }
-
     /** All positions for the next page, starting with a different one each time. */
     public List<Position> nextRotation() {
         List<Position> all = all();

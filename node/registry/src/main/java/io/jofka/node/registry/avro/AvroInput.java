@@ -20,8 +20,6 @@ final class AvroInput {
     /** Nulls and records take no bytes, so the length of the data alone does not limit the work. */
     private long valuesLeft;
 
-    private long counted;
-
     /** For readers and for Avro's own JSON encoding, a malformed UUID is an ordinary string. */
     boolean acceptsAnyUuid;
 
@@ -117,12 +115,6 @@ final class AvroInput {
                     + " plus " + VALUES_PER_BYTE + " per byte.");
         }
         valuesLeft -= values;
-        counted += values;
-    }
-
-    /** The number of fields and items so far. */
-    long counted() {
-        return counted;
     }
 
     int position() {

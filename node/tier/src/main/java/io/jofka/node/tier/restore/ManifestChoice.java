@@ -7,7 +7,6 @@ import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.EpochStart;
 import io.jofka.node.tier.proto.Manifest;
-import io.jofka.node.tier.proto.Trailer;
 import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.VerifiedReads;
 import java.util.ArrayList;
@@ -33,11 +32,9 @@ public final class ManifestChoice {
 
     /**
      * @param manifest has only the objects from the start to the end of the log, so it may differ from the stored one
-     * @param trailer of its last object
-     * @param leaderEpoch the highest in any key of the partition
      * @param damage what is missing or damaged, in sentences
      */
-    public record Choice(RemoteLog log, Manifest manifest, Trailer trailer, int leaderEpoch, List<String> damage) {}
+    public record Choice(RemoteLog log, Manifest manifest, List<String> damage) {}
 
     private final VerifiedReads store;
     private final String directory;
@@ -52,13 +49,11 @@ public final class ManifestChoice {
     private long uploadedEnd;
     private long listedVersion;
     private long knownVersion;
-    private int leaderEpoch;
     /** The leader epoch of the newest complete manifest. Earlier ones can have records that an unclean election has dropped. */
     private int completeEpoch;
 
     private ManifestRef bestRef = ManifestRef.NONE;
     private Manifest best = Manifest.getDefaultInstance();
-    private Trailer bestTrailer = Trailer.getDefaultInstance();
     private long bestEnd;
 
     private ManifestChoice(ObjectStore store, RemoteLog known) {
@@ -93,7 +88,6 @@ public final class ManifestChoice {
     }
 
     private void found(ObjectKey key) {
-        leaderEpoch = Math.max(leaderEpoch, key.leaderEpoch());
         listedVersion = Math.max(listedVersion, key.version());
         if (key.manifest()) {
             candidates.add(key);
@@ -155,7 +149,6 @@ public final class ManifestChoice {
                     if (trailer.isPresent() && isLast) {
                         bestRef = new ManifestRef(manifestKey.version(), manifestKey.toString(), crc, 0, -1);
                         best = manifest;
-                        bestTrailer = trailer.get();
                         bestEnd = object.getEndOffset();
                     } else if (isLast) {
                         damagedDirectories.add(key.substring(0, key.lastIndexOf('/') + 1));
@@ -199,7 +192,7 @@ public final class ManifestChoice {
         Manifest manifest = kept.setLogStart(logStart).build();
         ManifestRef ref =
                 logStart == end ? ManifestRef.NONE : ref(bestRef.version(), bestRef.key(), bestRef.crc(), manifest);
-        return new Choice(new RemoteLog(directory, logStart, end, ref), manifest, bestTrailer, leaderEpoch, damage);
+        return new Choice(new RemoteLog(directory, logStart, end, ref), manifest, damage);
     }
 
     private static String lost(long from, long to, String what) {

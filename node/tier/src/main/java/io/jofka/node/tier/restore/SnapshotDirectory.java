@@ -24,8 +24,6 @@ public record SnapshotDirectory(ObjectStore store, String generation) {
         }
     }
 
-    record Saved<M>(Instant time, M content) {}
-
     static final Kind<SavedMetadata> METADATA = new Kind<>("metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
     static final Kind<SavedOffsets> OFFSETS = new Kind<>("offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
 
@@ -56,7 +54,7 @@ public record SnapshotDirectory(ObjectStore store, String generation) {
     }
 
     /** The newest that is intact. */
-    <M extends MessageLite> Optional<Saved<M>> read(Kind<M> kind, Consumer<String> damage) {
+    <M extends MessageLite> Optional<M> read(Kind<M> kind, Consumer<String> damage) {
         // read before the listing, because the cluster may still run
         long latestMs = latestMs(kind);
         List<ObjectStore.Entry> entries = entries(kind.suffix());
@@ -70,7 +68,7 @@ public record SnapshotDirectory(ObjectStore store, String generation) {
                     .read(entry.key(), 0, length, bytes -> kind.frame().decode(entry.key(), bytes), damage)
                     .join();
             if (content.isPresent()) {
-                return Optional.of(new Saved<>(Instant.ofEpochMilli(timeMs(entry)), content.get()));
+                return content;
             }
         }
         return Optional.empty();

@@ -36,7 +36,7 @@ final class SnapshotReader {
     }
 
     Optional<Backup> read() {
-        return directory.read(SnapshotDirectory.METADATA, damage::add).map(saved -> backup(saved.content()));
+        return directory.read(SnapshotDirectory.METADATA, damage::add).map(this::backup);
     }
 
     private Backup backup(SavedMetadata metadata) {
@@ -59,7 +59,6 @@ final class SnapshotReader {
                 .forEach(name -> damage.add("The snapshot has no topic for the folder " + root + name + "."));
         directory
                 .read(SnapshotDirectory.OFFSETS, damage::add)
-                .map(SnapshotDirectory.Saved::content)
                 .ifPresentOrElse(
                         offsets -> {
                             offsets.getGroupsMap()

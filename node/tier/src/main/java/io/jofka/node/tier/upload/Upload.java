@@ -1,6 +1,7 @@
 package io.jofka.node.tier.upload;
 
 import io.jofka.node.broker.TieredLeader;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.partition.ProducerState;
@@ -22,7 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
-/** One attempt to store the next manifest of a partition, with at most one new data object. It commits nothing. */
+/**
+ * One attempt to store the next manifest of a partition, with at most one new data object. It commits nothing.
+ *
+ * <p>Invariant: the records that are new in the store lie below the last stable offset, so no truncation or abort can change them.
+ */
 final class Upload {
     private final UploadContext context;
     private final TieredLeader leader;
@@ -123,15 +128,23 @@ final class Upload {
                             long bytes =
                                     (long) summary.batchBytes() + object.tail().size();
                             require(!isObsolete(), "the log has changed");
+                            checkStable(summary.endOffset());
                             return put(
                                             key,
                                             new ObjectStore.Content(
                                                     bytes,
                                                     object.md5(),
                                                     () -> new ObjectStream(leader.log(), object, context.throttle)))
-                                    .thenApply(_ -> Manifests.with(manifest, range.index(), log.directory(), object));
+                                    .thenApplyAsync(
+                                            _ -> Manifests.with(manifest, range.index(), log.directory(), object),
+                                            context.executor);
                         },
                         context.executor);
+    }
+
+    private void checkStable(long endOffset) {
+        long stable = Math.max(log.remoteEnd(), plan.offsets().lastStableOffset());
+        Invariant.check(endOffset <= stable, "an object ends at %s, but the log is stable to %s", endOffset, stable);
     }
 
     /** The state at the start of the range. Without an object before it, earlier producers count as forgotten. */
@@ -199,14 +212,12 @@ final class Upload {
         byte[] framed = Frame.MANIFEST.encode(after);
         Stored stored =
                 new Stored(Manifests.pointer(log.directory(), key.version(), key.toString(), after, framed), replaced);
-        return put(key, ObjectStore.Content.of(framed)).thenApply(_ -> stored);
+        return put(key, ObjectStore.Content.of(framed)).thenApplyAsync(_ -> stored, context.executor);
     }
 
     private CompletableFuture<Void> put(ObjectKey key, ObjectStore.Content content) {
         written.add(key.toString());
-        return context.store
-                .put(key.toString(), content)
-                .thenRunAsync(() -> context.uploadedBytes += content.bytes(), context.executor);
+        return context.store.put(key.toString(), content);
     }
 
     private ObjectKey newKey(boolean manifest) {

@@ -30,7 +30,6 @@ final class UploadContext {
     final NodeContext node;
     final Executor executor;
     final UploadThrottle throttle;
-    long uploadedBytes;
     long errors;
 
     private final Function<RemoteLog, CompletableFuture<Manifest>> manifests;

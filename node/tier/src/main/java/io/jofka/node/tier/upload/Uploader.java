@@ -52,7 +52,7 @@ public final class Uploader {
     private final List<UploadContext.Job> sweeps = new ArrayList<>();
     private Map<TopicPartition, PartitionUploader> partitions = Map.of();
     private long imageIndex = -1;
-    private volatile Status status = new Status(0, 0, 0, 0, 0, 0, 0, Optional.empty());
+    private volatile Status status = new Status(0, 0, 0, 0, 0, 0, Optional.empty());
 
     /** @param isCurrent false while another node may have become the leader without this one knowing */
     public record Cluster(
@@ -67,14 +67,13 @@ public final class Uploader {
      *
      * @param pendingBytes not uploaded, without what the settings of topics hold back
      * @param oldestPendingMs how long the oldest of those records has waited
-     * @param uploadedBytes since the node started, like {@code errors}
+     * @param errors since the node started
      * @param problem a failure that still persists
      */
     public record Status(
             int partitions,
             long pendingBytes,
             long oldestPendingMs,
-            long uploadedBytes,
             long remoteBytes,
             long errors,
             int damagedObjects,
@@ -265,14 +264,6 @@ public final class Uploader {
         }
         problem = problem.or(
                 () -> deletions.jobs().flatMap(job -> job.problem().stream()).findFirst());
-        return new Status(
-                partitions.size(),
-                pendingBytes,
-                oldestMs,
-                context.uploadedBytes,
-                remoteBytes,
-                context.errors,
-                damaged,
-                problem);
+        return new Status(partitions.size(), pendingBytes, oldestMs, remoteBytes, context.errors, damaged, problem);
     }
 }

@@ -140,12 +140,6 @@ class ManifestChoiceTest {
     }
 
     @Test
-    void evenAnOrphanTellsOfALaterLeaderEpoch() {
-        store.objects().put(new ObjectKey(DIRECTORY, 5, 70_000, 1, false).toString(), new byte[1]);
-        assertThat(choose(NOTHING).leaderEpoch(), is(70_000));
-    }
-
-    @Test
     void recordsThatHaveAllExpiredLeaveTheirOffsetsUsed() {
         assertThat(range(choose(pointers.get(4).startingAt(9))), is("9..9"));
     }

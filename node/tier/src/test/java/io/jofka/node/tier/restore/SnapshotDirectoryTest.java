@@ -40,7 +40,6 @@ class SnapshotDirectoryTest {
         return directory
                 .read(SnapshotDirectory.METADATA, damage::add)
                 .orElseThrow()
-                .content()
                 .getTopics();
     }
 
