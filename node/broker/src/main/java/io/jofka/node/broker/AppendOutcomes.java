@@ -12,8 +12,8 @@ public final class AppendOutcomes {
     /**
      * Outcomes that depend on records missing from this log become retriable errors while another replica may have them.
      *
-     * @param mayLackEnd see {@code LeaderReplica.mayHaveLostTail}
-     * @param mayBeStaleLeader see {@code LeaderReplica.Context.isDoubtful}
+     * @param mayLackEnd see {@code InheritedLog.mayHaveLostTail}
+     * @param mayBeStaleLeader see {@code LeaderReplica.Context.mayBeStaleLeader}
      */
     public static ProduceOutcome of(
             AppendResponse response, long logStart, boolean mayLackEnd, BooleanSupplier mayBeStaleLeader) {

@@ -1,6 +1,5 @@
 package io.jofka.node.partition;
 
-import io.jofka.api.batch.BatchHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +11,9 @@ import org.jspecify.annotations.Nullable;
  * undoes all of it, so a full disk leaves no trace in the machine.
  */
 final class AppendPlan<T> {
-    /**
-     * One accepted append: its batches as they will be in the log (none for the retry of a batch of this same plan),
-     * the resulting producer state, and the transaction that it ends.
-     */
+    /** An accepted append, or the retry of one in this plan, with the resulting producer state and the transaction that it ends. */
     record Item<T>(
             T ticket,
-            List<BatchHeader> batches,
             LeaderEvent.Ack ack,
             AppendResponse.Done done,
             long deadlineNanos,
@@ -28,6 +23,20 @@ final class AppendPlan<T> {
     private final List<Item<T>> items = new ArrayList<>(2);
     private final List<LeaderEvent.Copied<T>> copied = new ArrayList<>(0);
     private Map<Long, ProducerEntry> producers = Map.of();
+    private long end;
+
+    AppendPlan(long logEnd) {
+        end = logEnd;
+    }
+
+    /** The end of the log once the plan is written. */
+    long end() {
+        return end;
+    }
+
+    void extendTo(long offset) {
+        end = offset;
+    }
 
     boolean isEmpty() {
         return items.isEmpty();
@@ -60,7 +69,8 @@ final class AppendPlan<T> {
         return planned == null ? written.entry(id) : planned;
     }
 
-    void clear() {
+    void clear(long logEnd) {
+        end = logEnd;
         items.clear();
         copied.clear();
         producers = Map.of();

@@ -2,7 +2,6 @@ package io.jofka.node.partition;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
-import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.partition.LeaderEffect.Response;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * last stable offset, and decides when appends are acknowledged. Pure: no files, threads, clock or randomness. The
  * owner passes events to it and carries out the effects in the order that {@link LeaderEffect} defines.
  *
- * <p>An append has two phases: {@code Proposed} plans it, {@code Written} applies it; a {@code WriteFailed} in between
- * leaves no trace. Offsets, all exclusive: log start &lt;= high watermark &lt;= log end, last stable &lt;= high
+ * <p>An append has two phases: {@link AppendPlanner} plans it, and {@link LeaderEvent.Written} applies it; a
+ * {@link LeaderEvent.WriteFailed} in between leaves no trace. Offsets, all exclusive: log start &lt;= high watermark &lt;= log end, last stable &lt;= high
  * watermark, forced &lt;= log end. The high watermark, and with it everything that can be read, is the smallest end of
  * the in-sync replicas (KIP-101): of what is flushed or of what is in the page cache, see {@link LeaderRules#forced}.
  * It never falls, and it does not advance while fewer replicas are in sync than the topic requires (KIP-966).
@@ -30,13 +29,12 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the caller's ticket
  */
 public final class LeaderMachine<T> {
-    private static final long NOT_ADMITTED = -1;
-
     private int epoch;
     private final boolean isCopy;
     private final InSyncReplicas replicas;
     private final ProducerState producers;
-    private final AppendPlan<T> plan = new AppendPlan<>();
+    private final AppendPlan<T> plan;
+    private final AppendPlanner<T> planner;
     private final PendingAcks<T> waiting = new PendingAcks<>();
     private final Admissions<T> admissions = new Admissions<>();
     private final Deletions<T> deletions;
@@ -46,7 +44,6 @@ public final class LeaderMachine<T> {
     private long epochStart;
     private long logStart;
     private long end;
-    private long plannedEnd;
     private long flushed;
     private long highWatermark;
     private long lastStable;
@@ -65,7 +62,8 @@ public final class LeaderMachine<T> {
         this.logStart = start.logStart();
         this.deletions = new Deletions<>(this.replicas, () -> this.rules.minInsyncReplicas(), logStart);
         this.end = start.end();
-        this.plannedEnd = start.end();
+        this.plan = new AppendPlan<>(end);
+        this.planner = new AppendPlanner<>(this, this.replicas, producers, plan, admissions);
         this.flushed = start.flushed();
         this.highWatermark = Math.max(start.logStart(), start.highWatermark());
         start.ended().forEach(ending::add);
@@ -111,6 +109,10 @@ public final class LeaderMachine<T> {
         return ending.above(highWatermark);
     }
 
+    LeaderRules rules() {
+        return rules;
+    }
+
     /** For the owner only. */
     public ProducerState producers() {
         return producers;
@@ -143,15 +145,13 @@ public final class LeaderMachine<T> {
             case LeaderEvent.Proposed<T> e when isCopy -> effects.add(new Response<>(e.ticket(), CopyRules.READ_ONLY));
             case LeaderEvent.MarkerProposed<T> e
             when isCopy -> effects.add(new Response<>(e.ticket(), CopyRules.IGNORED_MARKER));
-            case LeaderEvent.Copied<T> e -> copy(e, effects);
-            case LeaderEvent.Proposed<T> e -> propose(e, NOT_ADMITTED, effects);
-            case LeaderEvent.MarkerProposed<T> e -> proposeMarker(e, effects);
+            case LeaderEvent.Copied<T> e -> planner.copy(e, effects);
+            case LeaderEvent.Proposed<T> e -> planner.propose(e, effects);
+            case LeaderEvent.MarkerProposed<T> e -> planner.proposeMarker(e, effects);
             case LeaderEvent.Written<T> e -> written(effects);
             case LeaderEvent.WriteFailed<T> e -> writeFailed(e, effects);
-            case LeaderEvent.Admitted<T> e ->
-                admissions.take(e.request()).forEach(batch -> propose(batch, e.number(), effects));
-            case LeaderEvent.NotAdmitted<T> e ->
-                admissions.take(e.request()).forEach(batch -> reject(batch.ticket(), e.fault(), e.detail(), effects));
+            case LeaderEvent.Admitted<T> e -> planner.admitted(e, effects);
+            case LeaderEvent.NotAdmitted<T> e -> planner.notAdmitted(e, effects);
             case LeaderEvent.Flushed<T> e -> onFlushed(e.offset(), effects);
             case LeaderEvent.FlushRequested<T> e -> maybeFlush(true, effects);
             case LeaderEvent.FollowerFetched<T> e -> fetched(e, effects);
@@ -199,172 +199,8 @@ public final class LeaderMachine<T> {
         invariants.check(this);
     }
 
-    /** @param admitted number of the transaction that the coordinator has admitted the batch for */
-    private void propose(LeaderEvent.Proposed<T> e, long admitted, List<LeaderEffect<T>> effects) {
-        if (e.ack() == Ack.ALL && rejectedForTooFewReplicas(e.ticket(), effects)) {
-            return;
-        }
-        BatchHeader first = e.batches().getFirst();
-        if (!first.hasProducerId()) {
-            accept(e.ticket(), assignOffsets(e.batches(), e.nowMs()), e.ack(), e.deadlineNanos(), null, null, effects);
-            return;
-        }
-        Invariant.check(e.batches().size() == 1, "a producer has several batches in one append");
-        if (first.isTransactional() && admissions.join(e)) {
-            return;
-        }
-        ProducerEntry known = plan.producer(first.producerId(), producers);
-        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.hasEvictedProducers(), e.first())) {
-            case SequenceCheck.Rejected r -> reject(e.ticket(), r.fault(), r.detail(), effects);
-            case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
-            case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);
-        }
-    }
-
-    private void proposeNext(
-            LeaderEvent.Proposed<T> e, @Nullable ProducerEntry known, long admitted, List<LeaderEffect<T>> effects) {
-        BatchHeader batch = e.batches().getFirst();
-        ProducerEntry entry = known == null ? ProducerEntry.fresh(batch.producerId(), batch.producerEpoch()) : known;
-        boolean open = entry.openTransactionStart() >= 0;
-        if (batch.isTransactional() && !(open && entry.epoch() == batch.producerEpoch())) {
-            if (admitted == NOT_ADMITTED || entry.latest().isOver(admitted)) {
-                admissions.request(e, effects);
-                return;
-            }
-            if (open) {
-                reject(
-                        e.ticket(),
-                        Fault.INVALID_TXN_STATE,
-                        "A transaction from an older epoch of the producer is still open.",
-                        effects);
-                return;
-            }
-            entry = entry.admitted(admitted);
-        } else if (open && !batch.isTransactional()) {
-            reject(
-                    e.ticket(),
-                    Fault.INVALID_TXN_STATE,
-                    "The producer has an open transaction, but the batch is not transactional.",
-                    effects);
-            return;
-        }
-        List<BatchHeader> decided = assignOffsets(e.batches(), e.nowMs());
-        ProducerEntry after = entry.appended(decided.getFirst(), e.nowMs());
-        accept(e.ticket(), decided, e.ack(), e.deadlineNanos(), after, null, effects);
-    }
-
-    private void copy(LeaderEvent.Copied<T> e, List<LeaderEffect<T>> effects) {
-        Optional<AppendResponse> rejection = CopyRules.rejection(e, epoch, plannedEnd);
-        if (rejection.isPresent()) {
-            effects.add(new Response<>(e.ticket(), rejection.get()));
-        } else if (!rejectedForTooFewReplicas(e.ticket(), effects)) {
-            List<BatchHeader> decided = OffsetAssignment.keep(e.batches(), epoch);
-            plan.copied().add(new LeaderEvent.Copied<>(e.ticket(), decided, e.markers(), e.nowMs()));
-            accept(e.ticket(), decided, Ack.LEADER, 0, null, null, effects);
-        }
-    }
-
-    private boolean rejectedForTooFewReplicas(T ticket, List<LeaderEffect<T>> effects) {
-        boolean enough = replicas.meetsMinIsr(rules.minInsyncReplicas());
-        if (!enough) {
-            reject(
-                    ticket,
-                    Fault.NOT_ENOUGH_REPLICAS,
-                    "The partition has " + replicas.size() + " of " + rules.minInsyncReplicas()
-                            + " required in-sync replicas (min.insync.replicas).",
-                    effects);
-        }
-        return !enough;
-    }
-
-    private void proposeMarker(LeaderEvent.MarkerProposed<T> e, List<LeaderEffect<T>> effects) {
-        if (rejectedForTooFewReplicas(e.ticket(), effects)) {
-            // appended now, it would be appended again at each retry of the coordinator
-            return;
-        }
-        BatchHeader header = e.header();
-        ProducerEntry known = plan.producer(header.producerId(), producers);
-        ProducerEntry entry = known == null ? ProducerEntry.fresh(header.producerId(), header.producerEpoch()) : known;
-        int coordinatorEpoch = e.marker().coordinatorEpoch();
-        NumberedTransaction latest = entry.latest();
-        if (coordinatorEpoch < entry.coordinatorEpoch()) {
-            reject(
-                    e.ticket(),
-                    Fault.FENCED_PRODUCER,
-                    "A newer coordinator of the transaction has already written to this partition.",
-                    effects);
-            return;
-        }
-        if (entry.ignoresMarker(header.producerEpoch(), e.number())) {
-
-            long offset = e.number() == latest.number() ? latest.markerOffset() : -1;
-            repeat(e.ticket(), Ack.ALL, new AppendResponse.Done(offset, offset, -1, true), e.deadlineNanos(), effects);
-            return;
-        }
-        if (e.lastOffset() >= 0 && (e.lastOffset() != entry.lastOffset() || entry.openTransactionStart() < 0)) {
-            reject(
-                    e.ticket(),
-                    Fault.INVALID_TXN_STATE,
-                    "Producer " + header.producerId() + " has written or ended its transaction meanwhile.",
-                    effects);
-            return;
-        }
-        List<BatchHeader> decided = assignOffsets(List.of(header), e.nowMs());
-        BatchHeader marker = decided.getFirst();
-        EndedTransaction ended = entry.openTransactionStart() < 0
-                ? null
-                : new EndedTransaction(
-                        header.producerId(),
-                        entry.openTransactionStart(),
-                        marker.lastOffset(),
-                        e.marker().outcome() == ControlRecord.Outcome.ABORT);
-        ProducerEntry after = entry.ended(marker, coordinatorEpoch, e.number(), e.nowMs());
-        accept(e.ticket(), decided, Ack.ALL, e.deadlineNanos(), after, ended, effects);
-    }
-
-    /** Handles the retry of a batch that is written or planned: it waits like the original. */
-    private void duplicate(LeaderEvent.Proposed<T> e, RememberedBatch original, List<LeaderEffect<T>> effects) {
-        AppendResponse.Done done = new AppendResponse.Done(
-                original.baseOffset(),
-                original.lastOffset(),
-                rules.logAppendTime() ? original.timestampMs() : -1,
-                true);
-        repeat(e.ticket(), e.ack(), done, e.deadlineNanos(), effects);
-    }
-
-    private void repeat(
-            T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
-        if (done.lastOffset() >= end) {
-            plan.add(new AppendPlan.Item<>(ticket, List.of(), ack, done, deadlineNanos, null, null));
-        } else {
-            ackOrWait(ticket, ack, done, deadlineNanos, effects);
-        }
-    }
-
-    /** The headers as they will be in the log, with offsets from the planned end on. */
-    private List<BatchHeader> assignOffsets(List<BatchHeader> batches, long nowMs) {
-        return OffsetAssignment.assign(batches, plannedEnd, epoch, rules.logAppendTime(), nowMs);
-    }
-
-    private void accept(
-            T ticket,
-            List<BatchHeader> decided,
-            Ack ack,
-            long deadlineNanos,
-            @Nullable ProducerEntry producer,
-            @Nullable EndedTransaction ended,
-            List<LeaderEffect<T>> effects) {
-        BatchHeader first = decided.getFirst();
-        BatchHeader last = decided.getLast();
-        plannedEnd = last.nextOffset();
-        AppendResponse.Done done = new AppendResponse.Done(
-                first.baseOffset(), last.lastOffset(), first.isLogAppendTime() ? first.maxTimestampMs() : -1, false);
-        plan.add(new AppendPlan.Item<>(ticket, decided, ack, done, deadlineNanos, producer, ended));
-        effects.add(new LeaderEffect.Store<>(ticket, decided));
-    }
-
     private void written(List<LeaderEffect<T>> effects) {
-        end = plannedEnd;
+        end = plan.end();
         for (AppendPlan.Item<T> item : plan.items()) {
             apply(item, effects);
         }
@@ -381,7 +217,7 @@ public final class LeaderMachine<T> {
         for (AppendPlan.Item<T> item : plan.items()) {
             ackOrWait(item.ticket(), item.ack(), item.done(), item.deadlineNanos(), effects);
         }
-        plan.clear();
+        plan.clear(end);
         maybeFlush(false, effects);
     }
 
@@ -405,8 +241,7 @@ public final class LeaderMachine<T> {
     }
 
     /** Answers now, or once the high watermark has passed the records. */
-    private void ackOrWait(
-            T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
+    void ackOrWait(T ticket, Ack ack, AppendResponse.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
         if (ack == Ack.LEADER || done.lastOffset() < highWatermark) {
             effects.add(new Response<>(ticket, done));
         } else {
@@ -415,14 +250,13 @@ public final class LeaderMachine<T> {
     }
 
     private void writeFailed(LeaderEvent.WriteFailed<T> e, List<LeaderEffect<T>> effects) {
-        plannedEnd = end;
         for (AppendPlan.Item<T> item : plan.items()) {
             AppendResponse response = e.certain()
                     ? new AppendResponse.Rejected(e.fault(), e.detail())
                     : new AppendResponse.Unknown(e.fault(), e.detail());
             effects.add(new Response<>(item.ticket(), response));
         }
-        plan.clear();
+        plan.clear(end);
     }
 
     private void onFlushed(long offset, List<LeaderEffect<T>> effects) {
@@ -488,9 +322,5 @@ public final class LeaderMachine<T> {
         }
         long unstable = Math.min(producers.firstOpenTransaction(), ending.firstOffset(highWatermark));
         lastStable = Math.max(lastStable, Math.min(highWatermark, Math.max(logStart, unstable)));
-    }
-
-    private void reject(T ticket, Fault fault, String detail, List<LeaderEffect<T>> effects) {
-        effects.add(new Response<>(ticket, new AppendResponse.Rejected(fault, detail)));
     }
 }

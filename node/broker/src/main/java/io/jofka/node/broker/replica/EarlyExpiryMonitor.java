@@ -43,7 +43,7 @@ final class EarlyExpiryMonitor {
     /** Applies retention to a log that this node leads, and reports records deleted in their first pass. */
     void apply(LeaderReplica leader, Log log, long nowMs, long highWatermark) {
         TopicPartition partition = leader.partition();
-        long known = endsBefore.getOrDefault(partition, leader.inheritedEnd());
+        long known = endsBefore.getOrDefault(partition, leader.inherited().end());
         boolean expired = hasExpired(log, leader.settings().log(), nowMs, known);
         long before = Math.max(known, log.logStartOffset());
         log.applyRetention(nowMs, context.retentionBound(partition, log, highWatermark));

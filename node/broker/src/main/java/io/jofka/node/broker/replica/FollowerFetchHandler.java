@@ -150,8 +150,8 @@ final class FollowerFetchHandler {
                 }
                 continue;
             }
-            if (leader.mayHaveLostTail() && isElectable(from, leader)) {
-                leader.endCompared();
+            if (leader.inherited().mayHaveLostTail() && isElectable(from, leader)) {
+                leader.inherited().endCompared();
             }
             // earlier versions do not report how far they have compacted, and are not waited for
             long compactedTo = position.hasCompactedTo() ? position.getCompactedTo() : Long.MAX_VALUE;
@@ -161,7 +161,8 @@ final class FollowerFetchHandler {
                             from,
                             position.hasReadable() ? position.getReadable().getStart() : Long.MAX_VALUE);
             leader.followers()
-                    .countSettledFetch(from, !position.getDoubtful() && leader.knowsHighWatermark(leader.offsets()));
+                    .countSettledFetch(
+                            from, !position.getDoubtful() && leader.inherited().knowsHighWatermark(leader.offsets()));
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isThrottled(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 Joining joining = mayJoin && !awaitsHandover(from, leader) ? Joining.WHEN_CAUGHT_UP : Joining.NOT_YET;
@@ -188,7 +189,7 @@ final class FollowerFetchHandler {
 
     /** Delays a follower that is not electable: its fetches could commit records before a longer log is found. */
     private boolean mustWait(int follower, LeaderReplica leader) {
-        return leader.mayHaveLostTail()
+        return leader.inherited().mayHaveLostTail()
                 && clock.nanos() - leader.startNanos() < COMPARISON_NANOS
                 && !isElectable(follower, leader);
     }
@@ -372,7 +373,7 @@ final class FollowerFetchHandler {
         if (!wanted
                 || !part.hasBatches()
                 || offsets.leaderEpoch() != position.getLeaderEpoch()
-                || !leader.knowsHighWatermark(offsets)
+                || !leader.inherited().knowsHighWatermark(offsets)
                 || context.mayBeStaleLeader()) {
             return false;
         }

@@ -344,7 +344,7 @@ final class LeaderExecutor {
             leader.earlyAcks().record(d.lastOffset() + 1, machine.isSoleInSyncReplica());
         }
         append.future.complete(AppendOutcomes.of(
-                response, machine.logStartOffset(), leader.mayHaveLostTail(), context::mayBeStaleLeader));
+                response, machine.logStartOffset(), leader.inherited().mayHaveLostTail(), context::mayBeStaleLeader));
     }
 
     PartitionOffsets positions() {

@@ -104,7 +104,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Prep
                 committed(image));
         LeaderReplica leader = new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
         if (mayLackEnd) {
-            leader.compareEndWith(image);
+            leader.inherited().compareEndWith(image);
         }
         leader.tier().applyRemotePointer(settings, machine);
         settings.remote()

@@ -101,14 +101,7 @@ public final class LeaderReplica {
     private final AtomicReference<LeaderCommand.@Nullable Query<Boolean>> drainQuery = new AtomicReference<>();
     private volatile PartitionSettings settings;
     private volatile PartitionOffsets offsets;
-    /** Log end offset when this node became leader. */
-    private final long inheritedEnd;
-
-    /** See {@link #mayHaveLostTail}. */
-    private volatile boolean endUncompared;
-
-    private volatile boolean hasInSyncFollowers;
-
+    private final InheritedLog inherited;
     private final Clock clock;
     private final long startNanos;
 
@@ -132,7 +125,7 @@ public final class LeaderReplica {
         this.tier = new LeaderTier(this, context);
         this.offsets = owner.positions();
         log.integrity().advanceHighWatermark(offsets.highWatermark());
-        this.inheritedEnd = offsets.logEndOffset();
+        this.inherited = new InheritedLog(this::offsets, waiters, earlyAcks);
         this.clock = context.clock();
         this.startNanos = clock.nanos();
         this.commands = new FlatCombiner<>(context.limits(), owner::run);
@@ -147,53 +140,13 @@ public final class LeaderReplica {
         return offsets;
     }
 
-    /**
-     * Whether the high watermark covers everything that the previous leader may have exposed. A new leader learns it
-     * from its followers shortly after its election (KIP-207).
-     */
-    boolean knowsHighWatermark(PartitionOffsets at) {
-        return at.highWatermark() >= inheritedEnd && !awaitsComparison();
+    InheritedLog inherited() {
+        return inherited;
     }
 
-    /** Whether an in-sync follower is about to show whether this log {@linkplain #mayHaveLostTail lacks its end}. */
-    boolean awaitsComparison() {
-        return hasInSyncFollowers && mayHaveLostTail();
-    }
-
-    /**
-     * Whether another electable replica may turn out to have records that this log has lost. Readers beyond the end are
-     * then asked to retry.
-     */
-    boolean mayHaveLostTail() {
-        return endUncompared && offsets.highWatermark() <= inheritedEnd;
-    }
-
-    /** Called before the first use, if the end of the log is unconfirmed. */
-    void compareEndWith(PartitionImage image) {
-        endUncompared = true;
-        if (image.replicas().size() > 1) {
-            earlyAcks.forbidUntilCommittedBeyond(inheritedEnd);
-        }
-        reviewElectable(image);
-    }
-
-    private void reviewElectable(PartitionImage image) {
-        hasInSyncFollowers = image.isr().size() > 1;
-        if (!hasInSyncFollowers && image.eligible().isEmpty()) {
-            endUncompared = false;
-        }
-        waiters.wakeAll();
-    }
-
-    /** Called when an electable follower has fetched, and has no further records. */
-    void endCompared() {
-        endUncompared = false;
-        waiters.wakeAll();
-    }
-
-    /** Waits until this leader {@linkplain #knowsHighWatermark is settled} or offline, the deadline, or an interrupt. */
+    /** Waits until this leader {@linkplain InheritedLog#knowsHighWatermark is settled} or offline, the deadline, or an interrupt. */
     void awaitKnownHighWatermark(long deadlineNanos) {
-        await(() -> knowsHighWatermark(offsets), deadlineNanos);
+        await(() -> inherited.knowsHighWatermark(offsets), deadlineNanos);
     }
 
     /** Waits until the high watermark has reached the offset, this leader is offline, the deadline, or an interrupt. */
@@ -314,10 +267,6 @@ public final class LeaderReplica {
         return ask.future;
     }
 
-    long inheritedEnd() {
-        return inheritedEnd;
-    }
-
     /** Completes when all in-sync replicas have deleted the records. */
     CompletableFuture<Outcome<Long>> deleteRecords(long beforeOffset) {
         long deadlineNanos = clock.nanos() + DELETION_NANOS;
@@ -353,9 +302,7 @@ public final class LeaderReplica {
     /** Applies a newer leader epoch or newer in-sync replicas while this node remains the leader. */
     void reassign(PartitionImage image) {
         run(executor -> executor.reassign(image));
-        if (endUncompared) {
-            reviewElectable(image);
-        }
+        inherited.reassigned(image);
     }
 
     void configure(PartitionSettings newSettings) {

@@ -95,7 +95,7 @@ final class LeaderReplicas {
         public PartitionOffsets offsets() {
             PartitionOffsets at = leader.offsets();
             // until then, a transaction may seem ended by a marker that is not committed
-            return leader.knowsHighWatermark(at)
+            return leader.inherited().knowsHighWatermark(at)
                     ? at
                     : new PartitionOffsets(
                             at.logStartOffset(),

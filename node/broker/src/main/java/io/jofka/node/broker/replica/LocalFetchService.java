@@ -226,7 +226,7 @@ final class LocalFetchService implements FetchService {
 
     /** See {@link UnsettledLeader}. */
     private boolean isWaitingForFollowers(LeaderReplica leader, PartitionOffsets offsets) {
-        return !leader.knowsHighWatermark(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
+        return !leader.inherited().knowsHighWatermark(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
     }
 
     private long waitEndNanos(LeaderReplica leader) {
@@ -256,7 +256,8 @@ final class LocalFetchService implements FetchService {
             return Optional.of(new FetchOutcome.Rejected(fence.get(), detail, offsets));
         }
         if (isWaitingForFollowers(leader, offsets)
-                || (leader.mayHaveLostTail() && position.offset() > leader.inheritedEnd())) {
+                || (leader.inherited().mayHaveLostTail()
+                        && position.offset() > leader.inherited().end())) {
             return Optional.of(UnsettledLeader.fetchRejected(offsets));
         }
         if (position.lastFetchedEpoch() >= 0) {
@@ -305,7 +306,7 @@ final class LocalFetchService implements FetchService {
             Isolation isolation) {
         FetchPosition position = reading.position;
         long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
-        if (!leader.knowsHighWatermark(offsets)) {
+        if (!leader.inherited().knowsHighWatermark(offsets)) {
             end = position.offset() < end ? UnsettledLeader.readableEnd(leader.log(), end) : end;
             if (position.offset() >= end) {
                 reading.outcome = UnsettledLeader.endUnknown(offsets);

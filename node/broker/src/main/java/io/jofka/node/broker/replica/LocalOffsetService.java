@@ -34,7 +34,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         return withLeader(
                 partition,
                 currentLeaderEpoch,
-                (leader, offsets) -> leader.knowsHighWatermark(offsets)
+                (leader, offsets) -> leader.inherited().knowsHighWatermark(offsets)
                         ? new Outcome.Ok<>(offsets)
                         : UnsettledLeader.lookupRejected());
     }
@@ -54,7 +54,9 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                 case Query.AtTime _ ->
                     outcome instanceof Outcome.Ok<TimestampedOffset>(var found) && found.offset() < 0;
             };
-            return dependsOnEnd && !leader.knowsHighWatermark(offsets) ? UnsettledLeader.lookupRejected() : outcome;
+            return dependsOnEnd && !leader.inherited().knowsHighWatermark(offsets)
+                    ? UnsettledLeader.lookupRejected()
+                    : outcome;
         });
     }
 
@@ -145,7 +147,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         return withLeader(
                 partition,
                 currentLeaderEpoch,
-                (leader, offsets) -> leader.awaitsComparison()
+                (leader, offsets) -> leader.inherited().awaitsComparison()
                         ? UnsettledLeader.lookupRejected()
                         : leaderEpoch > offsets.leaderEpoch()
                                 ? new Outcome.Ok<>(new EpochEnd(-1, -1))
@@ -177,7 +179,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                     yield rejected(Fault.OFFSET_OUT_OF_RANGE, "Records before " + beforeOffset + " cannot be deleted.");
                 }
                 PartitionOffsets offsets = h.leader().offsets();
-                if (!h.leader().knowsHighWatermark(offsets)
+                if (!h.leader().inherited().knowsHighWatermark(offsets)
                         && (beforeOffset == -1 || beforeOffset > offsets.highWatermark())) {
                     yield CompletableFuture.completedFuture(UnsettledLeader.lookupRejected());
                 }

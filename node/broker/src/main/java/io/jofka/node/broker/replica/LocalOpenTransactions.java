@@ -32,9 +32,11 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
     @Override
     public CompletableFuture<List<OpenTransaction>> inherited() {
         return all(
-                leader ->
-                        mayHaveOpenTransactions(leader) && leader.offsets().lastStableOffset() < leader.inheritedEnd(),
-                (leader, producer) -> producer.openTransactionStart() < leader.inheritedEnd());
+                leader -> mayHaveOpenTransactions(leader)
+                        && leader.offsets().lastStableOffset()
+                                < leader.inherited().end(),
+                (leader, producer) ->
+                        producer.openTransactionStart() < leader.inherited().end());
     }
 
     private CompletableFuture<List<OpenTransaction>> all(

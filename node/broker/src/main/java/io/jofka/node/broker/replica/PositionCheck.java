@@ -34,8 +34,9 @@ final class PositionCheck {
                                 .setEpoch(end.epoch())
                                 .setEndOffset(end.endOffset())
                                 .setUnconfirmed(!leader.log().integrity().isEndConfirmed())
-                                .setNothingCommitted(end.endOffset() == leader.inheritedEnd()
-                                        && offsets.highWatermark() <= end.endOffset()))
+                                .setNothingCommitted(
+                                        end.endOffset() == leader.inherited().end()
+                                                && offsets.highWatermark() <= end.endOffset()))
                         .build();
             }
         }

@@ -7,7 +7,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.storage.Log;
 
 /**
- * How a leader answers until it {@linkplain LeaderReplica#knowsHighWatermark is settled}. Its high watermark may be lower than
+ * How a leader answers until it {@linkplain InheritedLog#knowsHighWatermark is settled}. Its high watermark may be lower than
  * one that clients have seen, and a client that took it for the end of the partition would miss acknowledged records.
  *
  * <p>Lookups of the end are rejected. Fetches wait, which usually takes milliseconds. A leader that lacks replicas stays

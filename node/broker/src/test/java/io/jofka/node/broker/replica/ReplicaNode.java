@@ -317,7 +317,7 @@ public final class ReplicaNode implements Clock {
 
     boolean isSettled(int partition) {
         LeaderReplica leader = broker == null ? null : broker.leader(partition);
-        return leader != null && leader.knowsHighWatermark(leader.offsets());
+        return leader != null && leader.inherited().knowsHighWatermark(leader.offsets());
     }
 
     boolean hasConfirmedEnd(int partition) {
