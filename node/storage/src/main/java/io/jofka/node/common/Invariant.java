@@ -3,8 +3,8 @@ package io.jofka.node.common;
 import com.google.errorprone.annotations.FormatMethod;
 
 /**
- * Checks that are always enabled. A failure is an internal error: it ends the loop that owns the state and marks the
- * node unhealthy.
+ * Checks of the node's own state, which are always enabled. A failure is an internal error: the owner of the state reports it
+ * and does not carry out the step. What a client, another cluster or a store sends is never checked here; it gets an error of its own.
  */
 public final class Invariant {
     private Invariant() {}

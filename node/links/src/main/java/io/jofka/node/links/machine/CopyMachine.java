@@ -2,6 +2,7 @@ package io.jofka.node.links.machine;
 
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.partition.ProducerEntry;
@@ -11,11 +12,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what the leader of a copy asks its source, and what it does with the response. Its position is the end of the log, so nothing
- * else is stored. Pure, and not thread-safe.
+ * Decides what the leader of a copy asks its source, and what it does with the response. Pure, and not thread-safe. It is built from
+ * the log of the copy, so nothing else is stored.
  *
- * <p>After every interruption, it fetches its last batch again and compares it before it copies anything. It never truncates: a copy must
- * not repeat a loss of its source.
+ * <p>Invariants:
+ * <ol>
+ *   <li>The copy only grows at its end. It is never truncated, because it must not repeat a loss of its source.
+ *   <li>After an interruption, nothing is appended until the last batch has been compared with the source's.
+ *   <li>It fetches new batches at its end, or beyond it if the source has deleted the offsets between.
+ * </ol>
+ *
+ * <p>Offsets alone do not show that the source still has the same log:
+ * <ol>
+ *   <li>The copy has the offsets up to 99.
+ *   <li>The source elects a leader that has only those up to 89. It gives the offsets 90 to 119 to other records.
+ *   <li>A fetch at 100 would succeed, and join two histories. So the copy first fetches offset 99 again, finds another batch, and stops.
+ * </ol>
  */
 public final class CopyMachine {
     /** The {@link #request} for the start offset of the source. */
@@ -128,6 +140,7 @@ public final class CopyMachine {
         openProducers = open;
         phase = Phase.COPY;
         position = start;
+        Invariant.check(position >= end, "a copy that ends at %s continues at %s", end, position);
         return CopyStep.NOTHING;
     }
 
@@ -174,6 +187,7 @@ public final class CopyMachine {
                 : copy(bytes.slice(bytes.position() + skippedBytes, sizeOf(batches)), batches, askedMs, topic);
         compared = !(step instanceof CopyStep.Stop);
         if (compared) {
+            Invariant.check(phase == Phase.COPY, "a copy continues without a comparison");
             adopted = false;
             hasUnknownPast = false;
             sourceStart = start;
@@ -261,8 +275,11 @@ public final class CopyMachine {
 
     /** The batches of this step are in the log. If that is uncertain, the owner builds a new machine from the log. */
     public void appended(CopyStep.Append step) {
+        long first = step.parsed().getFirst().header().baseOffset();
+        long next = step.parsed().getLast().header().nextOffset();
+        Invariant.check(first >= end && next > first, "a copy that ends at %s got %s to %s", end, first, next);
         last = Optional.of(step.parsed().getLast());
-        end = step.parsed().getLast().header().nextOffset();
+        end = next;
         position = end;
         if (end == sourceEnd) {
             completeUntilMs = sourceEndMs;

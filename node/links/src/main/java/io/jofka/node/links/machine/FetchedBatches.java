@@ -1,6 +1,7 @@
 package io.jofka.node.links.machine;
 
 import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,7 +29,9 @@ record FetchedBatches(List<SourceBatch> valid, CopyStep obstacle) {
                                         + " Delete these records at the source, and reset the topic"));
             } else if (size > bytes.limit() - position) {
                 break;
-            } else if (magic != BatchFields.CURRENT_MAGIC || !BatchFields.crcMatches(bytes, position)) {
+            } else if (magic != BatchFields.CURRENT_MAGIC
+                    || !BatchFields.crcMatches(bytes, position)
+                    || !hasValidOffsets(BatchHeader.read(bytes, position))) {
                 return new FetchedBatches(
                         valid, new CopyStep.Retry("the source's batch at offset " + offset + " is damaged"));
             }
@@ -36,5 +39,10 @@ record FetchedBatches(List<SourceBatch> valid, CopyStep obstacle) {
             position += size;
         }
         return new FetchedBatches(valid, CopyStep.NOTHING);
+    }
+
+    /** The CRC does not cover the base offset. */
+    private static boolean hasValidOffsets(BatchHeader header) {
+        return header.baseOffset() >= 0 && header.nextOffset() > header.baseOffset();
     }
 }

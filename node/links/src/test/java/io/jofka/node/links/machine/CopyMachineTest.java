@@ -105,6 +105,14 @@ final class CopyMachineTest {
     }
 
     @Test
+    void aBatchWhoseOffsetsOverflowIsDamaged() {
+        ByteBuffer damaged = batch(0, 1, 0).putLong(BatchFields.BASE_OFFSET, Long.MAX_VALUE);
+        assertThat(
+                new CopyMachine(0, Optional.empty()).fetched(damaged, 1, 0, 0, PLAIN),
+                is(new CopyStep.Retry("the source's batch at offset " + Long.MAX_VALUE + " is damaged")));
+    }
+
+    @Test
     void anOldMessageFormatStopsTheCopyAndNamesItsOffset() {
         ByteBuffer old = ByteBuffer.allocate(34).putLong(0, 7).putInt(8, 22).put(BatchFields.MAGIC, (byte) 1);
         CopyStep step = new CopyMachine(0, Optional.empty()).fetched(old, 8, 0, 0, PLAIN);

@@ -20,7 +20,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The consumer instances of this node. Each has a virtual thread, which sends its heartbeats and ends it when it is idle. Thread-safe. */
+/**
+ * The consumer instances of this node. Thread-safe.
+ *
+ * <p>An <em>instance</em> is a member of a group that the node keeps for a client between its requests. Each has a virtual thread,
+ * which sends its heartbeats and ends it when it is idle. That thread races with requests:
+ * <ol>
+ *   <li>A request finds the instance, and waits for its lock.
+ *   <li>The thread has the lock, finds the instance idle, and removes it.
+ *   <li>The request gets the lock. It would join the group again with a member that nobody ends, so it first checks
+ *       {@link ConsumerInstance#isRemoved}.
+ * </ol>
+ */
 public final class ConsumerInstances implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConsumerInstances.class.getName());
     private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -26,7 +26,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The concatenated JSON of a produce request of v3, and its response, which has a result for each record. Belongs to one request. */
+/**
+ * The concatenated JSON of a produce request of v3, and its response, which has a result for each record. Belongs to one request.
+ *
+ * <p>A <em>line</em> is one JSON document here, wherever its line breaks are. The stream is <em>broken</em> after a document
+ * that is malformed or too long: its end is then unknown, so nothing after it is read. Any other error affects one record.
+ *
+ * <p>Invariant: results are written in the order of their records.
+ */
 final class V3Stream implements StreamFormat {
     private static final String END_OF_RESULT = "\r\n";
 

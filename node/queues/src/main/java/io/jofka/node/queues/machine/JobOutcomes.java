@@ -20,8 +20,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How and when the jobs of a queue have ended, for as long as their topics have them. The entry of an open job means nothing, except
- * that a withdrawn repeat gets it back. Ranges are kept and stored in blocks. Without memory, the oldest ones become vague.
+ * How and when the jobs of a queue have ended, for as long as their topics have them.
+ *
+ * <ul>
+ *   <li>A <em>range</em> is an {@link OutcomeRange}: consecutive offsets that have ended in the same way and in the same minute.
+ *   <li>A <em>block</em> holds up to {@value #MAX_BLOCK_RANGES} consecutive ranges. It is stored and decoded as a whole.
+ *   <li>A range is <em>vague</em> if it has lost the exact minute or kind of its jobs. The oldest become so when memory is short.
+ *   <li>A <em>repeat</em> is a job that was done and has been opened again. If it is purged, it gets its outcome back. The
+ *       outcome of any other open job means nothing.
+ * </ul>
+ *
+ * <p>The last range reaches beyond the position. It says in advance that all later jobs are done at their first delivery in the
+ * current minute, so the usual job stores no outcome:
+ *
+ * <pre>
+ * [done 12:00][cancelled 12:00][done 12:00][done 12:01 ......|...... to the highest offset]
+ *                                                         position
+ * </pre>
  */
 final class JobOutcomes {
     static final long MINUTE_MS = 60_000;
@@ -129,7 +144,6 @@ final class JobOutcomes {
 
     /** Notes jobs below the position that have just ended. */
     void add(PartitionState partition, long first, long end, JobOutcome outcome) {
-        // all later offsets count as done at once in this minute, so that the usual job changes nothing
         OutcomeRange future =
                 of(partition).isEmpty() ? null : of(partition).lastEntry().getValue().last;
         if (future == null || future.end() < Long.MAX_VALUE || future.outcome().getMinute() != outcome.getMinute()) {

@@ -13,8 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a queue that were taken and are not done, with their indexes. Each run is stored under a slot number.
- * Numbers are reused, so that the log never has more keys than the queue has had runs at one time.
+ * The runs of all partitions of a queue, with their indexes. {@link PartitionState} has the terms.
+ *
+ * <p>Invariants: a record is in at most one run, and at most one record of a key is locked in a partition.
+ *
+ * <p>A <em>slot</em> is the number under which a run is stored. Numbers are reused, so that the log never has more keys than the
+ * queue has had runs at one time.
  */
 final class OpenRecords {
     final ChunkedSortedSet<InFlightRange> locks = new ChunkedSortedSet<>(InFlightRange.BY_TIME);
@@ -74,10 +78,14 @@ final class OpenRecords {
 
     /** Whether a run of the log contradicts the position or the restored runs of its partition. */
     static boolean conflicts(InFlightRange run) {
-        InFlightRange nearest = run.partition.open.lower(new InFlightRange(run.partition, run.end(), 0));
         return run.end() > run.partition.position
-                || (nearest != null && nearest.end() > run.first)
+                || overlaps(run)
                 || (run.state == State.LOCKED && run.partition.lockedKeys.contains(run.keyHash));
+    }
+
+    private static boolean overlaps(InFlightRange run) {
+        InFlightRange nearest = run.partition.open.lower(new InFlightRange(run.partition, run.end(), 0));
+        return nearest != null && nearest.end() > run.first;
     }
 
     /** Deletes a run of the log instead of restoring it. */
@@ -108,7 +116,7 @@ final class OpenRecords {
     private void insert(InFlightRange run) {
         usedSlots.set(run.slot);
         peakSlots = Math.max(peakSlots, run.slot + 1);
-        Invariant.check(run.partition.open.add(run), "offset %s is open twice", run.first);
+        Invariant.check(!overlaps(run) && run.partition.open.add(run), "offset %s is open twice", run.first);
         index(run);
     }
 

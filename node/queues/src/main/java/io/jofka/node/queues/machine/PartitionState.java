@@ -1,5 +1,6 @@
 package io.jofka.node.queues.machine;
 
+import io.jofka.node.common.Invariant;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Position;
@@ -10,8 +11,37 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition as one queue sees it. Records below the position are open or done. From there to the scan offset, they are
- * known as spans, and the rest is unknown.
+ * A partition as one queue sees it. The coordinator knows its offsets, but none of its records.
+ *
+ * <pre>
+ * logStart                 position                  scanOffset            end
+ *    |  taken                 |  scanned                 |  not scanned     |
+ *    |...[run]..[run][run]....|[span] [span][ span ]     |??????????????????|
+ * </pre>
+ *
+ * <ul>
+ *   <li>The <em>position</em> is the first offset that was never taken. A record is taken when it is first locked, or when it is
+ *       set aside so that later ones can pass it. A taken record is open, or it has ended and has an outcome in {@link JobOutcomes}.
+ *   <li>A <em>run</em> is an {@link InFlightRange}: consecutive open records in the same state. The position and the runs are stored.
+ *   <li>A <em>scan</em> is a request to the leader of the partition for what follows the scan offset.
+ *   <li>A <em>span</em> is a part of its result: consecutive records of one batch with the same due time and key. Markers, aborted
+ *       records and compacted offsets are in no span. Spans are not stored, so a new coordinator scans again from the position.
+ *   <li>The <em>window</em> is the number of spans to keep ready. The next scan starts when half of them are taken.
+ * </ul>
+ *
+ * <p>Invariants:
+ * <ol>
+ *   <li>Runs lie below the position, and do not overlap.
+ *   <li>The position is not beyond the scan offset.
+ *   <li>The counters agree with the runs and spans.
+ * </ol>
+ *
+ * <p>Scans have numbers because of this race:
+ * <ol>
+ *   <li>Scan 7 asks for the records from offset 100 on.
+ *   <li>A reset moves the position back to 20, and scan 8 starts there.
+ *   <li>The result of scan 7 arrives. Its spans would skip the offsets 20 to 99, so only that of scan 8 counts.
+ * </ol>
  */
 final class PartitionState {
     private static final int FIRST_WINDOW = 16;
@@ -33,9 +63,13 @@ final class PartitionState {
     long unfinished;
 
     long position;
+    /** The leader epoch of the record before the position, by which a scan notices a truncation; -1 if it is unknown. */
     int epoch = -1;
+    /** How many records the topic has deleted before they were done. */
     long expired;
+    /** The revision of the metadata at which the queue got the topic. */
     long since;
+
     boolean isStored;
 
     /** See {@link Position#getDeletedMinute}. */
@@ -61,7 +95,7 @@ final class PartitionState {
 
     boolean wasScanned;
 
-    /** How many spans it keeps. Grows while they are used up, so that a queue without workers needs little memory. */
+    /** Grows while spans are used up, so that a queue without workers needs little memory. */
     int window = FIRST_WINDOW;
 
     /** The readable end offset of the partition at the last scan. */
@@ -74,6 +108,16 @@ final class PartitionState {
     PartitionState(TopicPartition id) {
         this.id = id;
         this.message = Ids.toProto(id);
+    }
+
+    /** Runs after every step of the queue, so it allocates nothing. {@link OpenRecords} checks that runs do not overlap. */
+    void checkInvariants() {
+        Invariant.check(open.isEmpty() || open.last().end() <= position, "a record beyond the position is open");
+        Invariant.check(position <= scanOffset, "the position is beyond the scan offset");
+        Invariant.check(spans.isEmpty() ? spanRecords == 0 : spanRecords > 0, "the count of scanned records is wrong");
+        Invariant.check(
+                lockedKeys.size() <= locked && locked <= unfinished && (unfinished == 0 || !open.isEmpty()),
+                "the counts of open records are wrong");
     }
 
     /** Forgets what was scanned, and the scan in progress. */
@@ -156,9 +200,7 @@ final class PartitionState {
         epoch = stored.getEpoch();
         expired = stored.getExpired();
         since = stored.getSince();
-
         deletedMinute = stored.getDeletedMinute();
-
         scanAgain();
     }
 }

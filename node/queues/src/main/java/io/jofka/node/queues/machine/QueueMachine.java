@@ -19,6 +19,9 @@ import java.util.TreeSet;
  * The queues of one shard. The metadata defines which queues exist; a queue is loaded with the shard, or with its first
  * request. Locks are stored like acknowledgements, so a new coordinator continues where the last one stopped.
  *
+ * <p>Each step checks the invariants of {@link PartitionState}, {@link OpenRecords} and {@link Transitions}. If one fails, nothing of
+ * the step is stored or answered, and the shard is loaded again from its log.
+ *
  * @param <T> the caller's ticket
  */
 public final class QueueMachine<T> implements ShardMachine<T, Request, QueueRecord, QueueTopics> {
@@ -121,6 +124,7 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
         byDeadline.remove(one);
         one.advance(now, replies, actions);
         byDeadline.add(one);
+        one.queue.roundRobin.forEach(PartitionState::checkInvariants);
         one.queue.store(records);
     }
 

@@ -13,7 +13,22 @@ import java.util.stream.Stream;
 
 /**
  * Decides a batch of commands, each on the result of those before it. The replies hold only if {@link #rows} are committed
- * on the revision that the batch began with.
+ * on the revision that the batch began with. {@link RegistryState} has the terms.
+ *
+ * <p>Invariants, which {@link RowDraft} checks at each change:
+ * <ol>
+ *   <li>An id keeps its schema, and a version keeps its id, until they are removed.
+ *   <li>The schema of every version exists.
+ *   <li>A version is removed only when no schema references it.
+ * </ol>
+ *
+ * <p>Compatibility is checked before a command gets here, so the command names its <em>basis</em>, the versions and settings that it
+ * was checked against:
+ * <ol>
+ *   <li>Two nodes each find a new schema compatible with version 3 of a subject.
+ *   <li>The first command becomes version 4.
+ *   <li>The second was never compared with version 4. Its basis differs, so it is answered as stale, and its node checks it again.
+ * </ol>
  */
 public final class RegistryMachine {
     /** One more command can add 2 MiB, which stays below {@link FeatureTable#MAX_SCHEMAS_CHANGE_BYTES}. */

@@ -26,7 +26,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
-/** The registry at one revision of its table. Decodes only the rows that it is asked for. Immutable. */
+/**
+ * The registry at one revision of its table. Decodes only the rows that it is asked for. Immutable.
+ *
+ * <pre>
+ * subject "orders-value"   version 1 ---&gt; id 7
+ *                          version 2 ---&gt; id 9 --- references ---&gt; version 1 of "address"
+ * subject "refunds-value"  version 1 ---&gt; id 7
+ * </pre>
+ *
+ * <ul>
+ *   <li>A <em>schema</em> is stored once, under the <em>id</em> that records carry.
+ *   <li>A <em>version</em> gives a schema a number in a subject. The versions of a schema are its <em>usages</em>.
+ *   <li>The <em>referrers</em> of a version are the schemas that reference it.
+ *   <li>A <em>soft-deleted</em> version is hidden, but its schema still decodes records. A permanent deletion removes the version.
+ *   <li>An id is <em>retired</em> when its last version is removed. A fingerprint stays, so that no import gives it another schema.
+ * </ul>
+ */
 public record RegistryState(FeatureTable table) {
     /** The subject that has the global settings. */
     public static final String GLOBAL = "";

@@ -2,6 +2,7 @@ package io.jofka.node.registry.machine;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.RetiredId;
 import io.jofka.node.registry.proto.StoredReference;
@@ -43,17 +44,32 @@ final class RowDraft {
     }
 
     void addSchema(int id, StoredSchema schema) {
+        Invariant.check(!state.hasSchema(id), "schema %s is added twice", id);
+        putSchema(id, schema);
+    }
+
+    private void putSchema(int id, StoredSchema schema) {
         put(RowKeys.key(RowKeys.SCHEMAS, id), schema);
         index(id, schema, Optional.of(ByteString.EMPTY));
         raiseMaxId(id);
     }
 
+    /** For a schema whose references follow a version to another subject. */
     void replaceSchema(int id, StoredSchema schema) {
-        index(id, state.requireSchema(id), Optional.empty());
-        addSchema(id, schema);
+        StoredSchema before = state.requireSchema(id);
+        Invariant.check(before.getText().equals(schema.getText()), "schema %s gets another text", id);
+        index(id, before, Optional.empty());
+        putSchema(id, schema);
     }
 
     void putVersion(String subject, StoredVersion version) {
+        int number = version.getNumber();
+        Invariant.check(state.hasSchema(version.getId()), "version %s of %s has no schema", number, subject);
+        Invariant.check(
+                state.version(subject, number, true).orElse(version).getId() == version.getId(),
+                "version %s of %s gets another id",
+                number,
+                subject);
         put(RowKeys.key(RowKeys.versions(subject), version.getNumber()), version);
         set(
                 RowKeys.key(RowKeys.usages(version.getId(), subject), version.getNumber()),
@@ -66,6 +82,11 @@ final class RowDraft {
     /** Also removes a schema that is no longer used, and the settings of a subject that has no versions left. */
     void removeVersion(String subject, StoredVersion version) {
         int id = version.getId();
+        Invariant.check(
+                state.referrers(subject, version.getNumber()).findAny().isEmpty(),
+                "version %s of %s is removed while it is referenced",
+                version.getNumber(),
+                subject);
         set(RowKeys.key(RowKeys.versions(subject), version.getNumber()), Optional.empty());
         set(RowKeys.key(RowKeys.usages(id, subject), version.getNumber()), Optional.empty());
         if (state.usages(id).findAny().isEmpty()) {

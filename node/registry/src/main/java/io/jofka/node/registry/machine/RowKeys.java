@@ -1,14 +1,20 @@
 package io.jofka.node.registry.machine;
 
+import io.jofka.node.registry.proto.RetiredGuids;
+import io.jofka.node.registry.proto.RetiredIds;
+import io.jofka.node.registry.proto.StoredSchema;
+import io.jofka.node.registry.proto.StoredSubject;
+import io.jofka.node.registry.proto.StoredTotals;
+import io.jofka.node.registry.proto.StoredVersion;
 import java.util.HexFormat;
 
 /** The keys of the table. Indexes are rows as well, so none is built at startup. Numbers are in hexadecimal, which sorts. */
 final class RowKeys {
-    /** Has {@code StoredTotals}. */
+    /** Has {@link StoredTotals}. */
     static final String TOTALS = "h";
-    /** Key prefix, followed by an id. The value is a {@code StoredSchema}. */
+    /** Key prefix, followed by an id. The value is a {@link StoredSchema}. */
     static final String SCHEMAS = "s";
-    /** Key prefix, followed by a name, of a {@code StoredSubject}. Exists while the subject has versions or settings. */
+    /** Key prefix, followed by a name, of a {@link StoredSubject}. Exists while the subject has versions or settings. */
     static final String SUBJECTS = "n";
 
     static final String RETIRED = "t";
@@ -28,7 +34,7 @@ final class RowKeys {
         return HexFormat.fromHexDigits(key, key.length() - DIGITS, key.length());
     }
 
-    /** Key prefix, followed by a version. The value is a {@code StoredVersion}. */
+    /** Key prefix, followed by a version. The value is a {@link StoredVersion}. */
     static String versions(String subject) {
         return "v" + shortened(subject);
     }
@@ -61,12 +67,12 @@ final class RowKeys {
         return key("r" + shortened(subject), version);
     }
 
-    /** The key of the {@code RetiredIds} row that holds this id once its schema is permanently deleted. */
+    /** The key of the {@link RetiredIds} row that holds this id once its schema is permanently deleted. */
     static String retired(int id) {
         return key(RETIRED, id / RETIRED_PER_ROW);
     }
 
-    /** The key of the {@code RetiredGuids} row that holds this GUID hash once its schema is permanently deleted. */
+    /** The key of the {@link RetiredGuids} row that holds this GUID hash once its schema is permanently deleted. */
     static String retiredGuid(int guidHash) {
         return key("d", Math.floorMod(guidHash, RETIRED_GUID_ROWS));
     }

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.backup;
 
+import io.jofka.node.common.Invariant;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TopicImage;
@@ -20,6 +21,15 @@ import java.util.function.Predicate;
 /**
  * Copies the records of one backup, and builds its manifest. What it cannot read keeps its state from the previous backup, and
  * is named. Blocks; single use.
+ *
+ * <p>Invariant: a topic is saved with all of its partitions or with none, because a restore finds them by their numbers.
+ *
+ * <p>A partition is <em>overtaken</em> if retention is faster than the copy:
+ * <ol>
+ *   <li>The cut ends at offset 1,000, and the copy has reached 200.
+ *   <li>Retention moves the log start to 1,200, so the backup would have no record of the partition.
+ *   <li>The run takes a later cut of all partitions, and keeps the chunks that still belong to it.
+ * </ol>
  */
 final class BackupRun {
     private static final int THREADS = 2;
@@ -136,6 +146,10 @@ final class BackupRun {
                             .or(() -> Optional.ofNullable(copied.get(id)))
                             .stream())
                     .toList();
+            Invariant.check(
+                    logs.isEmpty() || logs.size() == topic.partitions().size(),
+                    "only some partitions of %s are saved",
+                    topic.name());
             if (topic.internal()) {
                 backup.addAllKeys(logs);
             } else if (!logs.isEmpty()) {

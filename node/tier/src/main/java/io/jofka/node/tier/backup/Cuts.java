@@ -44,7 +44,17 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds a consistent state of topics, groups and queues (docs/internals/backups.md). Thread-safe; blocks, and throws problems. */
+/**
+ * Takes the <em>cut</em> of a backup: an end offset for each partition, with a state of groups and queues that is not ahead of
+ * these offsets. docs/internals/backups.md has the steps. Thread-safe; blocks, and throws problems.
+ *
+ * <p>Partitions cannot be read at one instant, so the markers of transactions are held back meanwhile. Otherwise:
+ * <ol>
+ *   <li>A transaction has records in the partitions A and B. The cut reads the end of A.
+ *   <li>The transaction commits, and writes a marker to both.
+ *   <li>The cut reads the end of B. The backup has the transaction's records of B, but not those of A.
+ * </ol>
+ */
 public record Cuts(BackupContext cluster, MarkerHolds holds) {
     private static final int THREADS = 16;
     private static final int PARTITIONS_AT_ONCE = 1_000;

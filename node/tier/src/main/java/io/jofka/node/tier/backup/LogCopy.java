@@ -1,12 +1,14 @@
 package io.jofka.node.tier.backup;
 
 import com.google.common.base.Throwables;
+import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchRewriter;
 import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.format.Frame;
@@ -27,7 +29,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Saves the records of one partition that neither its tiered objects nor earlier chunks have. Blocks; single use. */
+/**
+ * Saves the records of one partition that neither its tiered objects nor earlier chunks have. Blocks; single use.
+ *
+ * <pre>
+ * start offset                                             stable offset      end offset
+ *      |[ tiered objects ][ earlier chunks ][ new chunks ]       |[ new chunks ]   |
+ * </pre>
+ *
+ * A <em>chunk</em> is an object of the backup with whole committed batches. One that ends at or below the stable offset belongs to every
+ * later backup too. Above it, a transaction that was open at this cut may be committed at the next.
+ *
+ * <p>Invariant: batches are saved in the order of their offsets, each once, and none that begins after the cut.
+ */
 final class LogCopy {
     private static final int FETCH_BYTES = 1 << 20;
     private static final int TIMEOUT_MS = 60_000;
@@ -51,6 +65,7 @@ final class LogCopy {
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final CutReader reader = new CutReader(this::read);
     private Chunk.Builder currentChunk = Chunk.newBuilder();
+    private long addedEnd;
 
     LogCopy(BackupContext cluster, BackupTarget target, Cuts.Part part) {
         this.cluster = cluster;
@@ -188,12 +203,17 @@ final class LogCopy {
     }
 
     private void add(BatchReader stored) {
-        BatchReader batch =
-                stored.header().baseOffset() < saved.getStartOffset() ? withoutDeletedRecords(stored) : stored;
+        BatchHeader header = stored.header();
+        BatchReader batch = header.baseOffset() < saved.getStartOffset() ? withoutDeletedRecords(stored) : stored;
         ByteBuffer bytes = batch.bytes();
         if (batch.header().recordCount() == 0) {
             return;
         }
+        Invariant.check(
+                header.nextOffset() > addedEnd && header.baseOffset() < saved.getEndOffset(),
+                "the batch at offset %s is saved twice, or lies after the cut",
+                header.baseOffset());
+        addedEnd = header.nextOffset();
         if (buffer.size() + bytes.remaining() > BackupRules.CHUNK_BYTES) {
             flush(Chunk.getDefaultInstance());
         }

@@ -1,12 +1,17 @@
 package io.jofka.node.tier.format;
 
+import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.EpochStart;
 import io.jofka.node.tier.proto.Manifest;
 import java.util.List;
 
-/** Derives manifests from earlier ones, and pointers from manifests. Pure. */
+/**
+ * Derives manifests from earlier ones, and pointers from manifests. Pure.
+ *
+ * <p>Invariant: a new object has at least one offset.
+ */
 public final class Manifests {
     public static final int MAX_BYTES = 16 << 20;
 
@@ -33,6 +38,8 @@ public final class Manifests {
 
     /** @param index of the object that is replaced, or the number of objects to append one */
     public static Manifest with(Manifest manifest, int index, String directory, ObjectSummary.Finished object) {
+        long base = object.entry().getBaseOffset();
+        Invariant.check(base < object.entry().getEndOffset(), "the object at offset %s is empty", base);
         Manifest.Builder next = manifest.toBuilder();
         if (!manifest.getFoldersList().contains(directory)) {
             next.addFolders(directory);

@@ -6,6 +6,7 @@ import io.jofka.api.model.RestoredPartition;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.rest.GroupCalls;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * Everything that a restore will do, and what its operator should know. Immutable.
+ *
+ * <p>Invariants: no two topics get the same name, and a topic is created exactly if the cluster has none of its name.
  *
  * @param settings the metadata to commit first; no inner list may be split
  * @param keys the saved idempotency keys, if they are restored
@@ -41,6 +45,19 @@ record RestorePlan(
         Optional<List<SavedLog>> keys,
         Readers readers,
         Findings findings) {
+    RestorePlan {
+        Set<String> names = new HashSet<>();
+        for (TopicPlan topic : topics) {
+            boolean isCreated = topic.target().action() == TopicPlan.Action.CREATE;
+            Invariant.check(names.add(topic.name()), "topic %s is restored twice", topic.name());
+            Invariant.check(
+                    isCreated == input.ownImage().topic(topic.name()).isEmpty(),
+                    "the action %s does not fit topic %s",
+                    topic.target().action(),
+                    topic.name());
+        }
+    }
+
     /** Who reads the topics. */
     record Readers(List<GroupPlan> groups, List<QueuePlan> queues, AccessPlan access) {}
 

@@ -2,6 +2,7 @@ package io.jofka.node.tier.upload;
 
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.TieredLeader;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
 import io.jofka.node.metadata.RemoteLog;
 import java.util.List;
@@ -9,8 +10,23 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uploads and the retention of one partition, in one leader epoch and folder. Only an image tells whether a commit
- * has happened: until one does, the commit is repeated, and nothing is uploaded or deleted.
+ * The uploads and the retention of one partition, in one leader epoch and folder.
+ *
+ * <p>Invariants:
+ * <ol>
+ *   <li>Retention moves the log start only over committed records.
+ *   <li>At most one stored manifest waits for its commit, and nothing is uploaded meanwhile.
+ * </ol>
+ *
+ * <p>An {@link Upload} stores a <em>data object</em> with batches, and a <em>manifest</em> that lists all objects of the partition. They
+ * count only after the <em>commit</em>, which puts a <em>pointer</em> to that manifest, the {@link RemoteLog}, into the metadata. Only an image
+ * tells whether that has happened:
+ * <ol>
+ *   <li>The commit of manifest 5 times out.
+ *   <li>Taking that for a failure, the leader would delete the manifest and its new object.
+ *   <li>The commit takes effect late, and the pointer names objects that are gone.
+ * </ol>
+ * So the commit is repeated until an image has version 5 or a later one, and only then are replaced objects deleted.
  */
 final class PartitionUploader {
     final TieredLeader leader;
@@ -91,6 +107,8 @@ final class PartitionUploader {
         expiredTo = Math.max(
                 expiredTo,
                 Math.min(offset, Math.max(leader.heldFrom(), plan.offsets().logStartOffset())));
+        long committed = Math.max(plan.offsets().highWatermark(), plan.offsets().logStartOffset());
+        Invariant.check(expiredTo <= Math.max(committed, log.logStart()), "uncommitted records have expired");
     }
 
     /** Adds the commits that no image has confirmed yet. */
@@ -139,6 +157,7 @@ final class PartitionUploader {
     }
 
     void startUpload() {
+        Invariant.check(uncommitted == null, "an upload begins before the last one is committed");
         Upload upload = new Upload(context, leader, plan, sweep);
         boolean failed = uploadJob.problem().isPresent();
         // data that cannot be uploaded must not keep deleted records in the manifest

@@ -12,6 +12,15 @@ import java.util.List;
 /**
  * Decides what a partition uploads and what has expired. Pure.
  *
+ * <pre>
+ * log start                       remote end              last stable offset
+ *     |[ object ][ object ][ object ]|[ piece ][ piece ][ pie|ce ]
+ *                         |----------- local segments ------------|
+ * </pre>
+ *
+ * The records after the remote end are <em>pending</em>. A pending {@link Piece} is <em>eligible</em> once the topic's copy lag
+ * no longer holds it back. Its upload is <em>due</em> when its segment is closed and stable, or when it has become too large or too old.
+ *
  * @param nowMs wall time
  */
 record TierPlan(
