@@ -8,7 +8,7 @@ import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Input } from '../ui/Field';
+import { ListFilter } from '../ui/Field';
 import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { CreateAcls } from './AclForm';
@@ -58,16 +58,11 @@ export function AccessScreen() {
           </Action>
         </div>
       </div>
-      <div className="filter">
-        <Input
-          data-filter
-          type="search"
-          aria-label="Filter by resource or principal"
-          placeholder="Filter by resource or principal  /"
-          value={q}
-          change={(text) => void navigate({ search: { q: text || undefined }, replace: true })}
-        />
-      </div>
+      <ListFilter
+        label="Filter by resource or principal"
+        value={q}
+        change={(text) => void navigate({ search: { q: text || undefined }, replace: true })}
+      />
       <section className="panel" aria-label="ACLs by resource and principal">
         <AsyncContent of={query}>
           {({ items }) => {

@@ -2,7 +2,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { Input } from '../ui/Field';
+import { ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -25,16 +25,7 @@ export function GroupsScreen() {
           <ShowRequest of={[(fetch) => api.GET('/api/v1/groups', { params: { query: { figures: true } }, fetch })]} />
         </div>
       </div>
-      <div className="filter">
-        <Input
-          data-filter
-          type="search"
-          aria-label="Filter by name"
-          placeholder="Filter by name  /"
-          value={q}
-          change={(text) => change({ q: text })}
-        />
-      </div>
+      <ListFilter value={q} change={(text) => change({ q: text })} />
       <section className="panel fill" aria-label="List of groups">
         <AsyncContent of={query}>
           {({ items }) => {

@@ -3,7 +3,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { Input } from '../ui/Field';
+import { ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -40,16 +40,7 @@ export function QueuesScreen() {
           {creation}
         </div>
       </div>
-      <div className="filter">
-        <Input
-          data-filter
-          type="search"
-          aria-label="Filter by name"
-          placeholder="Filter by name  /"
-          value={q}
-          change={(text) => change({ q: text })}
-        />
-      </div>
+      <ListFilter value={q} change={(text) => change({ q: text })} />
       <section className="panel fill" aria-label="List of queues">
         <AsyncContent of={query}>
           {({ items }) => {

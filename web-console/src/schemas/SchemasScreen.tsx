@@ -6,7 +6,7 @@ import { useApiQuery } from '../api/query';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import type { Column } from '../ui/columns';
 import { ShowRequest } from '../ui/Curl';
-import { Choice, Input } from '../ui/Field';
+import { Choice, ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -98,16 +98,7 @@ export function SchemasScreen() {
         </div>
       )}
       <div className="bar">
-        <div className="filter">
-          <Input
-            data-filter
-            type="search"
-            aria-label="Filter by name"
-            placeholder="Filter by name  /"
-            value={q}
-            change={(text) => change({ q: text })}
-          />
-        </div>
+        <ListFilter value={q} change={(text) => change({ q: text })} />
         <Choice
           label="Subjects"
           value={deleted}

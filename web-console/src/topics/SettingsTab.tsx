@@ -6,7 +6,7 @@ import { ConfigDialog } from '../config/ConfigDialog';
 import { ConfigTable } from '../config/ConfigTable';
 import { AsyncContent } from '../ui/AsyncContent';
 import { Action } from '../ui/Action';
-import { Field, Input, Select } from '../ui/Field';
+import { Field, Input, ListFilter, Select } from '../ui/Field';
 import { bytes, groupDigits, plural } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { PlanDialog } from '../ui/PlanDialog';
@@ -35,16 +35,12 @@ export function SettingsTab() {
   return (
     <>
       <div className="bar">
-        <div className="filter">
-          <Input
-            data-filter
-            type="search"
-            aria-label="Filter configuration"
-            placeholder="Filter by name or description  /"
-            value={q}
-            change={(text) => void navigate({ search: { q: text }, replace: true })}
-          />
-        </div>
+        <ListFilter
+          label="Filter configuration"
+          hint="Filter by name or description"
+          value={q}
+          change={(text) => void navigate({ search: { q: text }, replace: true })}
+        />
       </div>
       <section className="panel" aria-label={`Configuration of ${topic}`}>
         <AsyncContent of={query}>

@@ -3,7 +3,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../api/client';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { Checkbox, Input } from '../ui/Field';
+import { Checkbox, ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -38,16 +38,7 @@ export function TopicsScreen() {
         </div>
       </div>
       <div className="bar">
-        <div className="filter">
-          <Input
-            data-filter
-            type="search"
-            aria-label="Filter by name"
-            placeholder="Filter by name  /"
-            value={q}
-            change={(text) => change({ q: text })}
-          />
-        </div>
+        <ListFilter value={q} change={(text) => change({ q: text })} />
         <Checkbox checked={internal === 'yes'} change={(on) => change({ internal: on ? 'yes' : undefined })}>
           Internal topics
         </Checkbox>

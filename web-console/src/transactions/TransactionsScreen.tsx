@@ -4,7 +4,7 @@ import { api } from '../api/client';
 import { allPages, PAGE_SIZE } from '../api/pages';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
-import { Input } from '../ui/Field';
+import { ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { matches } from '../ui/filter';
 import { Table } from '../ui/Table';
@@ -34,16 +34,7 @@ export function TransactionsScreen() {
           <ShowRequest of={[(fetch) => api.GET('/api/v1/transactions', { fetch })]} />
         </div>
       </div>
-      <div className="filter">
-        <Input
-          data-filter
-          type="search"
-          aria-label="Filter by id"
-          placeholder="Filter by id  /"
-          value={q}
-          change={(text) => change({ q: text })}
-        />
-      </div>
+      <ListFilter label="Filter by id" value={q} change={(text) => change({ q: text })} />
       <section className="panel fill" aria-label="List of transactions">
         <AsyncContent of={query}>
           {({ items }) => {

@@ -59,6 +59,17 @@ export function Input({ value, change, ...rest }: InputProps) {
   );
 }
 
+type ListFilterProps = Pick<InputProps, 'value' | 'change'> & { label?: string; hint?: string };
+
+/** The search box above a list, which the key `/` focuses. */
+export function ListFilter({ label = 'Filter by name', hint = label, ...rest }: ListFilterProps) {
+  return (
+    <div className="filter">
+      <Input data-filter type="search" aria-label={label} placeholder={`${hint}  /`} {...rest} />
+    </div>
+  );
+}
+
 type TextAreaProps = Omit<TextareaHTMLAttributes<HTMLTextAreaElement>, 'onChange' | 'value'> & {
   value: string;
   change: (value: string) => void;

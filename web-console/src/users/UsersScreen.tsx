@@ -9,7 +9,7 @@ import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import type { Column } from '../ui/columns';
 import { Curl, ShowRequest } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Input } from '../ui/Field';
+import { ListFilter } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { matches } from '../ui/filter';
@@ -96,16 +96,7 @@ export function UsersScreen() {
           </Action>
         </div>
       </div>
-      <div className="filter">
-        <Input
-          data-filter
-          type="search"
-          aria-label="Filter by name"
-          placeholder="Filter by name  /"
-          value={q}
-          change={(text) => change({ q: text })}
-        />
-      </div>
+      <ListFilter value={q} change={(text) => change({ q: text })} />
       <section className="panel fill" aria-label="List of users">
         <AsyncContent of={query}>
           {({ items }) => {
