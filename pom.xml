@@ -264,6 +264,8 @@
               <!-- the code from protoc falls through cases; Error Prone checks ours for that -->
               <arg>-Xlint:all,-processing,-path,-serial,-requires-automatic,-exports,-classfile,-fallthrough</arg>
               <arg>-Werror</arg>
+              <!-- every {@link} and @param of a comment names something that exists -->
+              <arg>-Xdoclint:reference/private</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:EffectivelyPrivate:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:UnusedVariable:WARN -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -Xep:RefactorSwitch:OFF -Xep:MixedMutabilityReturnType:OFF</arg>

@@ -284,7 +284,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                 cause);
     }
 
-    /** Whether {@link Batch#read} has failed because of the record. */
+    /** Whether {@link RecordReader.Batch#read} has failed because of the record. */
     static boolean isUnreadable(Throwable failure) {
         return failure instanceof DataException data && data.unreadableRecord().isPresent();
     }

@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RecordResult;
 import io.jofka.api.model.TopicSchemas;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.HttpRequest;

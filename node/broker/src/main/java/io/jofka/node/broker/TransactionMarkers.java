@@ -18,7 +18,7 @@ public interface TransactionMarkers {
     CompletableFuture<ProduceOutcome> write(TopicPartition partition, int leaderEpoch, Marker marker, int timeoutMs);
 
     /**
-     * @param number of the transaction, see {@link TransactionAdmission.Answer.Admitted}
+     * @param number of the transaction, see {@link TransactionAdmission.Response.Admitted}
      * @param coordinatorEpoch fences earlier coordinators
      */
     record Marker(long producerId, short producerEpoch, long number, boolean commit, int coordinatorEpoch) {}

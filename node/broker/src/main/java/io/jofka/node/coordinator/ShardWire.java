@@ -2,6 +2,7 @@ package io.jofka.node.coordinator;
 
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.shard.UnreadableData;
 
 /** Encodes the requests to shards and their outcomes between nodes. Readers throw {@link UnreadableData}. */
 public interface ShardWire<Q> {

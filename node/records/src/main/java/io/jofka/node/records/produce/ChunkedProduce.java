@@ -13,6 +13,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.SchemaChoices;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.jofka.node.registry.avro;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.JsonFault;
+import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.JsonOutline;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;

@@ -1,6 +1,7 @@
 package io.jofka.node.registry.machine;
 
 import com.google.protobuf.ByteString;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.RegistryCommand;
 import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.SetConfig;
