@@ -171,6 +171,18 @@ class JobSelectionIT {
     }
 
     @Test
+    void aQueueThatHasFinishedNoJobIsCreatedAgainWithTheDefaultStart() {
+        TestQueue queue = TestQueue.create(node.api(), "anew", 1, SLOW);
+        queue.produce(2);
+        queue.receive(1);
+
+        cli("queue delete anew").ok();
+        cli("queue create anew anew").ok();
+
+        assertThat(queue.receive(2).size(), is(2));
+    }
+
+    @Test
     void theReasonOfAProgramHasTheEndOfItsErrorOutputAndSelectsItsJobs() {
         TestQueue queue = TestQueue.create(node.api(), "programs", 1, SLOW);
         queue.produce(3);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Remembers from which topics deleted queues had taken jobs, since a new queue of the same name would run them again. A row has
+ * Remembers in which topics deleted queues had finished jobs, since a new queue of the same name would run them again. A row has
  * the revision that wrote it and the ids of those topics. Blocks, and throws problems.
  */
 public record DeletedQueues(QueueAdmin admin) {
@@ -23,7 +23,7 @@ public record DeletedQueues(QueueAdmin admin) {
 
     void remember(QueueRef queue, Description last) {
         String topics = last.getPartitionsList().stream()
-                .filter(progress -> progress.getPosition() > 0)
+                .filter(progress -> progress.getPosition() > 0 && progress.getLag() < progress.getEnd())
                 .map(progress -> " " + Ids.of(progress.getPartition()).topicId())
                 .distinct()
                 .collect(Collectors.joining());
@@ -49,7 +49,7 @@ public record DeletedQueues(QueueAdmin admin) {
         return Stream.of(row.toStringUtf8().split(" ", -1)).skip(1).map(UUID::fromString);
     }
 
-    /** One of these topics from which a deleted queue of this name has taken jobs. */
+    /** One of these topics in which a deleted queue of this name has finished jobs. */
     public Optional<String> formerTopic(String queue, List<String> topics) {
         ClusterImage image = admin.platform().images().current();
         return Stream.ofNullable(image.table(TABLE).rows().get(queue))

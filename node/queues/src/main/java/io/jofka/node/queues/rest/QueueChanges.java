@@ -115,7 +115,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
             throw ProblemException.at(
                     Fault.POLICY_VIOLATION,
                     "/configs",
-                    "A deleted queue of this name has taken jobs from topic " + topic
+                    "A deleted queue of this name has finished jobs of topic " + topic
                             + ", so say where this one starts: " + QueueConfigs.OFFSET_RESET.name()
                             + "=latest skips all records so far, and =earliest runs them again, also the done and cancelled ones.");
         });
