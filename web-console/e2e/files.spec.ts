@@ -207,5 +207,5 @@ test('a fault stores nothing, a lost response no record twice, and a search is s
   const saved = readFileSync(await (await download).path(), 'utf8');
   expect(saved).toBe('\ufeff_offset,n\r\n6000,77\r\n');
   expect(curl('load-twice/records/file?contains=77&columns=_offset,n&spreadsheet=true')).toBe(saved);
-  expect(jofka(['search', 'load-twice', '--contains', '77', '--columns', '_offset,n', '--spreadsheet'])).toBe(saved);
+  expect(jofka(['search', 'load-twice', '--text', '77', '--columns', '_offset,n', '--spreadsheet'])).toBe(saved);
 });

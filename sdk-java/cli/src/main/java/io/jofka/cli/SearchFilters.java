@@ -20,13 +20,13 @@ final class SearchFilters {
     private Optional<String> key = Optional.empty();
 
     @Option(
-            names = "--value-contains",
+            names = {"--contains", "--value-contains"},
             paramLabel = "TEXT",
             description = "Only values that contain this text, in this case.")
     private Optional<String> text = Optional.empty();
 
     @Option(
-            names = {"--contains", "--text"},
+            names = "--text",
             paramLabel = "TEXT",
             description = "Only records whose key, value or headers contain this text, in any case.")
     private Optional<String> anyText = Optional.empty();

@@ -306,6 +306,8 @@ class TypedCommandsIT {
                 cli.run("search found --newest").ok().lines().toList(),
                 is(orders(0, 1_300).lines().toList().reversed()));
         assertThat(cli.run("search found --contains o12 --newest -n 1").ok(), is(orders(1_299, 1_300)));
+        assertThat(cli.run("search found --text O12 --newest -n 1").ok(), is(orders(1_299, 1_300)));
+        assertThat(cli.run("search found --contains O12").failed(8), containsString("No match"));
         assertThat(
                 cli.run("search found -k o0 -f json").ok(),
                 is(cli.run("consume found -n 1 -f json").ok()));
