@@ -234,6 +234,11 @@ class ClientsIT {
     }
 
     @Test
+    void aBrowserThatAsksForTheManualIsToldHowToBuildIt() {
+        assertThat(node.api().get("//docs/use/queues.html").text(), containsString("./jofka build --docs"));
+    }
+
+    @Test
     void kcatListsProducesAndConsumes() throws Exception {
         assumeTrue(Commands.find("kcat").isPresent(), "kcat is not installed: its test is skipped");
         create("kcat", 2);

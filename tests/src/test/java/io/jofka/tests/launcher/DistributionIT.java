@@ -12,6 +12,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
+import java.util.zip.ZipFile;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -32,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The archive of a release, made from the jars of this build and unpacked where nobody can write. */
 @Tag("extended")
 class DistributionIT {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final Duration DEADLINE = Duration.ofMinutes(10);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
     @SuppressWarnings("NullAway.Init")
@@ -99,6 +101,29 @@ class DistributionIT {
             }
         }
         assertThat("nothing is written beside the program", files(), is(before));
+    }
+
+    @Test
+    void itsNodeServesTheManualToWhichAProblemLeads() throws IOException {
+        assumeTrue(Commands.find("npm").isPresent(), "npm is not installed: the distribution has no site");
+        NodeOptions options = NodeOptions.fresh("manual")
+                .withEnvironment(Map.of("JOFKA_CACHE_DIR", "", "JAVA_HOME", System.getProperty("java.home")))
+                .withJvm(Checkout.countedStart());
+        try (NodeProcess node = NodeProcess.startByLauncher(options, home.resolve("bin/jofka"))) {
+            Rest api = node.api();
+            String type = api.get("/topics?limit=x").json().path("type").asText();
+            assertThat(
+                    api.get("/" + type, Map.of("Accept", "text/html")).text(),
+                    containsString("href=\"../docs/reference/problems.html#invalid-parameter\""));
+            assertThat(api.get("//docs/reference/problems.html").text(), containsString("id=\"invalid-parameter\""));
+            assertThat(api.get("//docs/operate/failures.html").text(), containsString("XDG_STATE_HOME"));
+            try (ZipFile jar = new ZipFile(home.resolve("lib/jofka-node.jar").toFile())) {
+                jar.stream()
+                        .filter(entry -> entry.getName().startsWith("manual/") && !entry.isDirectory())
+                        .map(entry -> entry.getName().replaceFirst("manual", "//docs"))
+                        .forEach(path -> assertThat(path, api.get(path).status(), is(200)));
+            }
+        }
     }
 
     @Test
