@@ -73,7 +73,7 @@ build() {
 # The next build of the node, and all later ones, contain these pages.
 build_manual() {
   say "Building the manual ..."
-  "$home/site/build" "$home/.jofka/manual"
+  "$home/deploy/site/build" "$home/.jofka/manual"
   rm -f "$dist/stamp"
 }
 

@@ -326,7 +326,8 @@ class PagesIT {
                 List.of(
                         "bash",
                         "-c",
-                        "exec 2>&1\n" + PREAMBLE + STAGING + start + "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n" + commands),
+                        "exec 2>&1\n" + PREAMBLE + STAGING + start + "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n"
+                                + commands),
                 new byte[0],
                 environment,
                 folder);

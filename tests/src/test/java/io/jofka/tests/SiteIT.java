@@ -34,7 +34,7 @@ class SiteIT {
     static void build(@TempDir Path folder) {
         assumeTrue(Commands.find("npm").isPresent(), "npm is not installed: the manual is not built");
         site = folder.resolve("manual");
-        run(ROOT.resolve("site/build").toString(), site.toString());
+        run(ROOT.resolve("deploy/site/build").toString(), site.toString());
     }
 
     private static void run(String... command) {
@@ -43,7 +43,7 @@ class SiteIT {
 
     @Test
     void itsSourcePassesTheLinterAndTheTypeCheck() {
-        run("npm", "--prefix", ROOT.resolve("site").toString(), "run", "lint");
+        run("npm", "--prefix", ROOT.resolve("deploy/site").toString(), "run", "lint");
     }
 
     @Test

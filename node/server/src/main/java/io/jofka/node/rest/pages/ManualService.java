@@ -11,7 +11,7 @@ import io.jofka.node.rest.pages.BundledFiles.Content;
 import java.util.Optional;
 
 /**
- * The manual at {@code /docs/}, as {@code site/build} has made it. Its links are relative, so it works below any path.
+ * The manual at {@code /docs/}, as {@code deploy/site/build} has made it. Its links are relative, so it works below any path.
  * Thread-safe.
  */
 public final class ManualService implements HttpService {

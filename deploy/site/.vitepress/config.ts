@@ -9,7 +9,7 @@ import { sidebar } from '../src/sidebar.ts';
 import { pageOf, read } from '../src/source.ts';
 import { labelledCells } from '../src/tables.ts';
 
-const icon = `data:image/svg+xml;base64,${readFileSync('../web-console/public/favicon.svg', 'base64')}`;
+const icon = `data:image/svg+xml;base64,${readFileSync('../../web-console/public/favicon.svg', 'base64')}`;
 
 export default defineConfig({
   title: 'Jofka',

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The checkout or distribution whose directory `docs` is built. */
-export const root = process.env.JOFKA_PAGES_ROOT ?? join(import.meta.dirname, '../..');
+export const root = process.env.JOFKA_PAGES_ROOT ?? join(import.meta.dirname, '../../..');
 export const docs = join(root, 'docs');
 
 /** The page with the contents. The site has it as `index.md`. */
