@@ -20,6 +20,6 @@ for (const source of globSync(join(root, 'docs/images/*.dot'))) {
   } else if (!checksOnly) {
     writeFileSync(picture, result.output);
   } else if (!existsSync(picture) || readFileSync(picture, 'utf8') !== result.output) {
-    fail(picture, 'out of date; run `npm run pictures` in site');
+    fail(picture, 'out of date; run `npm run pictures` in deploy/site');
   }
 }
