@@ -7,7 +7,13 @@ export default defineConfig(({ command }) => ({
   // Relative URLs, because a proxy may serve the node under a path.
   base: command === 'build' ? './' : '/console/',
   plugins: [react()],
-  build: { outDir: 'target/console', emptyOutDir: true, target: 'es2023', assetsInlineLimit: 0 },
+  build: {
+    outDir: 'target/console',
+    emptyOutDir: true,
+    target: 'es2023',
+    assetsInlineLimit: 0,
+    license: { fileName: 'licenses.txt' },
+  },
   // A node accepts changes only from its own pages, so the proxy sets the origin.
   server: {
     host: '127.0.0.1',

@@ -42,7 +42,7 @@ export default defineConfig({
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: false, miniSearch } },
   },
-  vite: { build: { chunkSizeWarningLimit: 2000 } },
+  vite: { build: { chunkSizeWarningLimit: 2000, license: { fileName: 'licenses.txt' } } },
   // a page without sections leaves the room of their list to its table
   transformPageData: (data) => ({ frontmatter: { aside: /^## /m.test(read(pageOf(data))) } }),
   transformHtml: (html, file, { siteConfig }) => withoutInlineScripts(html, file, siteConfig.outDir),
