@@ -59,7 +59,7 @@ final class NodeCommands {
                 .list(
                         page.items(),
                         number(NODE, Node::id),
-                        text("STATE", NodeCommands::state),
+                        text("STATE", node -> page.controller() == null ? "unknown" : state(node)),
                         text(
                                 "ROLES",
                                 node -> Objects.equals(node.id(), page.controller())
@@ -69,6 +69,9 @@ final class NodeCommands {
                         number("REPLICAS", Node::replicas),
                         text("REST", node -> address(node, "rest")),
                         text("KAFKA", node -> address(node, "kafka")));
+        if (page.controller() == null) {
+            main.warn("no controller answers, so it is unknown which nodes run. Start the controllers that are down");
+        }
     }
 
     @Command(
