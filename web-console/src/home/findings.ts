@@ -143,7 +143,9 @@ export function resilienceFindings({ hasQuorum, survivesAnyNode, summary, domain
       subject: 'Loss of a node:',
       text: summary,
       link: { to: '/nodes' },
-      manual: 'operate/troubleshooting.html#JofkaCannotLoseNode',
+      ...(hasQuorum
+        ? { manual: 'operate/troubleshooting.html#JofkaCannotLoseNode' }
+        : { manual: 'operate/troubleshooting.html#JofkaNoActiveController' }),
     },
   ];
 }

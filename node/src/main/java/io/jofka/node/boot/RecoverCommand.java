@@ -117,7 +117,7 @@ public final class RecoverCommand {
                 This is recovery number %d of this cluster, according to %s.
                 Did you put this node's files back from a snapshot, and has the cluster had more recoveries? Then repeat this command until the number is at least right, or offsets and ids are used twice.
                 Next:
-                  1. On every other node that still has it, move the folder 'metadata' out of the data directory. Keep 'log'.
+                  1. On every other node, also a replacement that has already run, move the folder 'metadata' out of the data directory. Keep 'log'.
                   2. Start all nodes%s
                   3. Run: %s node elect
                 """,

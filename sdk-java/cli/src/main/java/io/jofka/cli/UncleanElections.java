@@ -123,8 +123,9 @@ record UncleanElections(Main main) {
                 .distinct()
                 .toList();
         if (!empty.isEmpty()) {
-            main.note("no replica has any record of some partitions of " + String.join(", ", empty)
-                    + "; if they had records, only a backup brings them back");
+            main.note(
+                    "no replica has any record of some partitions of " + String.join(", ", empty)
+                            + "; if they had records, only a backup from before the loss has them: jofka restore --topic NAME --as NEW --at TIME");
         }
         if (shown.size() < results.size()) {
             main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")
