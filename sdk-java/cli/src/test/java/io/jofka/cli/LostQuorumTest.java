@@ -28,7 +28,7 @@ class LostQuorumTest {
     private static final String NODES = """
         {"items":[{"id":1,"incarnation":"00000000-0000-0007-0000-000000000007","roles":["broker"],"fenced":false,
          "draining":false,"decommissioning":false,"rack":"","endpoints":[],"leaders":1,"replicas":1}],
-         "total":1,"clusterId":"c","controller":%s}""";
+         "total":1,"clusterId":"c","controller":ACTIVE}""";
 
     @ParameterizedTest
     @CsvSource({"1, DONE, All replicas are in sync", "null, TIMED_OUT, No controller confirms"})
@@ -49,7 +49,8 @@ class LostQuorumTest {
         server.createContext("/", exchange -> {
             try (exchange) {
                 boolean asksForTopics = exchange.getRequestURI().getPath().endsWith("/topics");
-                byte[] body = (asksForTopics ? TOPICS : NODES.formatted(controller)).getBytes(StandardCharsets.UTF_8);
+                byte[] body =
+                        (asksForTopics ? TOPICS : NODES.replace("ACTIVE", controller)).getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }
