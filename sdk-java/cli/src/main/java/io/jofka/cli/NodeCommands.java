@@ -70,7 +70,8 @@ final class NodeCommands {
                         text("REST", node -> address(node, "rest")),
                         text("KAFKA", node -> address(node, "kafka")));
         if (page.controller() == null) {
-            main.warn("no controller answers, so it is unknown which nodes run. Start the controllers that are down");
+            main.warn("no controller answers, so it is unknown which nodes run. Start the controllers that are down;"
+                    + " if their disks are lost, see 'jofka raft recover --help'");
         }
     }
 
