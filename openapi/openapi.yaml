@@ -1076,7 +1076,8 @@ paths:
       description: |
         A new queue starts at the earliest records, reads only committed ones, honours delays, backs off after failures and
         keeps dead records. The caller must be allowed to read its topics, and to write to its dead-letter topic. If a deleted queue
-        of this name has taken jobs from one of the topics, the request must set `share.auto.offset.reset`.
+        of this name has finished jobs of one of the topics, or a standby link has copied one,
+        the request must set `share.auto.offset.reset`.
       parameters:
         - {name: force, in: query, description: Also remove topics that have unfinished or dead jobs, schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueSpec'}}}}

@@ -65,6 +65,17 @@ class StandbyIT {
                 () -> at.node.api().get("/topics/" + topic).status() == 200 && offset(at, group, topic) == offset);
     }
 
+    /** From the earliest record, it would run the jobs that the main site has finished. */
+    @Test
+    void aQueueAtTheStandbyMustSayWhereItStarts() throws IOException {
+        link("jobs", "--purpose standby");
+        String create = "queue create jobs-queue jobs-in";
+        assertThat(standby.cli(create).failed(1), containsString("say where this queue starts"));
+        standby.cli("link promote jobs --within 3m").ok();
+        assertThat(standby.cli(create).failed(1), containsString("say where this queue starts"));
+        standby.cli(create + " --config share.auto.offset.reset=latest").ok();
+    }
+
     @Test
     void aRehearsalLeavesTheLinkAsItWas() throws IOException {
         link("drill", "--purpose standby");

@@ -165,7 +165,7 @@ class JobSelectionIT {
         queue.acknowledge(queue.receive(1), "").orFail();
 
         assertThat(cli("queue delete again").err(), containsString("had 1 unfinished or dead job"));
-        assertThat(cli("queue create again again").err(), containsString("say where this one starts"));
+        assertThat(cli("queue create again again").err(), containsString("say where this queue starts"));
         cli("queue create again again -c share.auto.offset.reset=latest").ok();
         assertThat(queue.job(0), is("skipped ?"));
     }

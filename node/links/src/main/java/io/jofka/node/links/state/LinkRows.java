@@ -80,6 +80,15 @@ public final class LinkRows {
                 all.filter(copy -> TopicCopy.isPromoted(copy.row())).toList());
     }
 
+    /** Whether a standby link copies the topic, or has promoted it. */
+    public static boolean isFromStandbyLink(ClusterImage image, String topic) {
+        return LinkedTopics.row(image, topic)
+                .filter(row -> image.topic(UUID.fromString(row.getTopicId())).isPresent())
+                .flatMap(row -> link(image, row.getLink()))
+                .filter(LinkRow::getIsStandby)
+                .isPresent();
+    }
+
     public static boolean hasPromoted(ClusterImage image, String link) {
         return !promoted(image, link).isEmpty();
     }

@@ -5,6 +5,7 @@ import io.jofka.api.model.QueueSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
@@ -110,15 +111,24 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
         }
     }
 
+    /** Rejects a new queue that does not say where it starts, if an earlier queue may have finished jobs of its topics. */
     private void rejectRepeatedJobs(String name, List<String> topics) {
-        new DeletedQueues(admin).formerTopic(name, topics).ifPresent(topic -> {
+        Optional<String> reason = new DeletedQueues(admin)
+                .formerTopic(name, topics)
+                .map(topic -> "A deleted queue of this name has finished jobs of topic " + topic)
+                .or(() -> topics.stream()
+                        .filter(topic ->
+                                LinkRows.isFromStandbyLink(platform.images().current(), topic))
+                        .findFirst()
+                        .map(topic -> "Another site may have finished jobs of topic " + topic));
+        if (reason.isPresent()) {
             throw ProblemException.at(
                     Fault.POLICY_VIOLATION,
                     "/configs",
-                    "A deleted queue of this name has finished jobs of topic " + topic
-                            + ", so say where this one starts: " + QueueConfigs.OFFSET_RESET.name()
-                            + "=latest skips all records so far, and =earliest runs them again, also the done and cancelled ones.");
-        });
+                    reason.get() + ", so say where this queue starts: " + QueueConfigs.OFFSET_RESET.name()
+                            + "=latest skips all records so far, and =earliest runs them again, also the done and cancelled ones."
+                            + " With =by_duration:PT10M, it runs those of the last ten minutes.");
+        }
     }
 
     private void prepareRemoval(QueueRef queue, List<String> kept, boolean isForced) {
