@@ -53,6 +53,8 @@ final class ClearOut extends Action {
         unfinished.forEach(ClearOut::makeOld);
         // a backup stays until a later one is older than jofka.backup.keep
         Actions.run(world, "backup by=request");
+        // it has the topic of the background load, which grows with the time that the plan takes
+        long keptBytes = world.api().get("/backups").at("/items/0/bytes").asLong();
         Actions.run(world, "pass time=365d");
         // a coordinator ignores a jump of the calendar until it is loaded again
         Actions.run(world, "restart node=each");
@@ -63,7 +65,7 @@ final class ClearOut extends Action {
                     () -> path + " still has " + world.api().get(path),
                     () -> world.api().get(path).path("items").isEmpty());
         }
-        awaitNearlyEmpty(site, site.store(), MAX_BYTES_OF_THE_STORE);
+        awaitNearlyEmpty(site, site.store(), keptBytes + MAX_BYTES_OF_THE_STORE);
         site.members()
                 .forEach(node ->
                         awaitNearlyEmpty(site, site.cluster().options(node).data(), MAX_BYTES_OF_A_NODE));
