@@ -18,12 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,25 +83,21 @@ final class ConfigKeysTest {
                         section(configs.table(NamedConfigs.GROUP).keys()));
     }
 
-    /** A table of the keys that take effect, and a list of the others by their reason. */
+    /** A table of the keys that take effect, and one of the others. */
     private static String section(Collection<ConfigKey> keys) {
         boolean inherit = keys.stream().anyMatch(key -> !key.nodeKey().isEmpty());
         StringBuilder text = new StringBuilder(
                 inherit
                         ? "| key | default | valid | default from | meaning |\n|---|---|---|---|---|\n"
                         : "| key | default | valid | meaning |\n|---|---|---|---|\n");
-        Map<String, StringJoiner> ineffective = new LinkedHashMap<>();
+        keys.stream().filter(key -> !key.doc().startsWith(NO_EFFECT)).forEach(key -> text.append(row(key, inherit)));
+        text.append("\nThese keys are accepted because tools set them, but have no effect:\n\n");
+        text.append("| key | reason |\n|---|---|\n");
         for (ConfigKey key : keys) {
             if (key.doc().startsWith(NO_EFFECT)) {
-                ineffective
-                        .computeIfAbsent(key.doc().substring(NO_EFFECT.length()), _ -> new StringJoiner(", "))
-                        .add(code(key.name()));
-            } else {
-                text.append(row(key, inherit));
+                text.append("| " + code(key.name()) + " | " + key.doc().substring(NO_EFFECT.length()) + " |\n");
             }
         }
-        text.append("\nThese keys are accepted because tools set them, but have no effect:\n\n");
-        ineffective.forEach((reason, names) -> text.append("- %s: %s\n".formatted(names, reason)));
         return text.toString();
     }
 
