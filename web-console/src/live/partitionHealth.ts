@@ -1,0 +1,15 @@
+import { groupDigits } from '../ui/numbers';
+import type { MetricSample } from './feed';
+
+type Counts = Pick<MetricSample, 'controller' | 'offline' | 'underReplicated'>;
+
+/** The state of the partitions in a few words. Only a controller records failures, so without one the counts may be out of date. */
+export function partitionHealth({ controller, offline, underReplicated }: Counts): { bad: boolean; more: string } {
+  if (controller === undefined) {
+    return { bad: true, more: 'state unknown' };
+  }
+  if (offline > 0) {
+    return { bad: true, more: `${groupDigits(offline)} offline` };
+  }
+  return { bad: false, more: underReplicated > 0 ? `${groupDigits(underReplicated)} under-replicated` : 'all in sync' };
+}
