@@ -2,6 +2,7 @@ package io.jofka.tests.product.actions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.clients.PlainTopics;
+import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
@@ -9,6 +10,7 @@ import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
 import io.jofka.tests.product.standby.FormerSite;
 import io.jofka.tests.product.standby.SiteLink;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -28,7 +30,7 @@ final class FailOver extends LinkAction {
 
     @Override
     void run(World world, Step step, SiteLink link) {
-        stopJobsAndMembers(world);
+        List<QueueFacts> queues = stopJobsAndMembers(world);
         link.catchUp();
         Runnable lossOfCommits = world.model().group("early").lossOfLaterCommits();
         boolean isRemade =
@@ -63,6 +65,7 @@ final class FailOver extends LinkAction {
         }
         lossOfCommits.run();
         FormerSite.leave(world, link, true, mayLackRights);
+        checkNoJobRunsAgain(world, link, queues);
     }
 
     /** The copy has the records of the deleted topic, and none of its successor. */

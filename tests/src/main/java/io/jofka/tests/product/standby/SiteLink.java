@@ -148,6 +148,10 @@ public final class SiteLink {
         return !isStandby && hasPromoted();
     }
 
+    public boolean isStandby() {
+        return isStandby;
+    }
+
     public void pause(boolean pauses) {
         if (pauses != isPaused) {
             target.api().change(Request.patch(path(), Map.of("paused", pauses))).orFail();
