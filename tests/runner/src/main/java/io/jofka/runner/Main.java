@@ -103,10 +103,10 @@ public final class Main {
     /** Builds what these jobs need besides their classes. */
     private WorkerCommand prepareWorkers(List<Job> jobs, Map<String, String> given) {
         Map<String, String> properties = new LinkedHashMap<>(given);
-        if (!given.containsKey("jofka.release") && jobs.stream().anyMatch(job -> job.kind() == Job.Kind.RELEASE)) {
+        if (!given.containsKey("release.dir") && jobs.stream().anyMatch(job -> job.kind() == Job.Kind.RELEASE)) {
             Progress.print("building a release");
             LoggedCommand.require(List.of(project.root().resolve("jofka").toString(), "release"), project, "release");
-            properties.put("jofka.release", "target/release");
+            properties.put("release.dir", "target/release");
         }
         boolean hasBlackBox = jobs.stream().anyMatch(job -> job.testClass().isBlackBox());
         return new WorkerCommand(

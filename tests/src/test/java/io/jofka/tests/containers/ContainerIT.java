@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The image and the Compose files, as users run them. {@code -Djofka.release=} names the folder of a release, or the
+ * The image and the Compose files, as users run them. {@code -Drelease.dir=} names the folder of a release, or the
  * runner builds one. Uses the ports of the Compose files.
  */
 @Tag("release")

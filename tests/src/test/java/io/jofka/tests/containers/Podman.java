@@ -28,8 +28,8 @@ final class Podman {
     /** podman-compose gives it to containers, volumes and networks. */
     static final String LABEL = "io.podman.compose.project=" + PROJECT;
 
-    /** {@code -Djofka.release=} names it, or the runner builds it. */
-    static final Path RELEASE = Folders.root().resolve(System.getProperty("jofka.release", ""));
+    /** {@code -Drelease.dir=} names it, or the runner builds it. */
+    static final Path RELEASE = Folders.root().resolve(System.getProperty("release.dir", ""));
 
     private static final Duration DEADLINE = Duration.ofMinutes(15);
     private static final Path FOLDER = Folders.target().resolve("containers");

@@ -7,7 +7,7 @@ import java.util.Objects;
 /** The release under test, made by {@code ./jofka release}. */
 final class Release {
     /** System property with its folder, absolute or relative to the root of the repository. */
-    private static final String PROPERTY = "jofka.release";
+    private static final String PROPERTY = "release.dir";
 
     private Release() {}
 
