@@ -108,14 +108,15 @@ record Options(
     }
 
     /**
-     * The longest time that one class may take. A search through a given number of seeds has no limit by default.
+     * The longest time that one class may take. It is longer with {@code --all}, which has five times the seeds. A search
+     * through a given number of seeds has no limit by default.
      *
      * @param minutes the value of {@code TEST_MINUTES}
      */
     Duration timeout(@Nullable String minutes) {
         if (minutes == null) {
             boolean isSearch = properties.containsKey("seeds") || properties.containsKey("seeds.search");
-            return isSearch ? ChronoUnit.CENTURIES.getDuration() : Duration.ofMinutes(20);
+            return isSearch ? ChronoUnit.CENTURIES.getDuration() : Duration.ofMinutes(suite == Suite.ALL ? 60 : 20);
         }
         if (!minutes.matches("[1-9][0-9]{0,5}")) {
             throw new RunFailure("TEST_MINUTES must be a positive number, not '" + minutes + "'");

@@ -30,6 +30,7 @@ class OptionsTest {
     @Test
     void aSearchHasNoTimeLimitUnlessOneIsGiven() {
         assertThat(parse("--ci").timeout(null), is(Duration.ofMinutes(20)));
+        assertThat(parse("--all").timeout(null), is(Duration.ofMinutes(60)));
         assertThat(parse("-Dseeds=300").timeout(null), greaterThan(Duration.ofDays(365)));
         assertThat(parse("-Dseeds=300").timeout("5"), is(Duration.ofMinutes(5)));
     }
