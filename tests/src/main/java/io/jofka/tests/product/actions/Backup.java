@@ -9,8 +9,10 @@ import io.jofka.tests.product.site.World;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Lets one backup interval pass and waits for the scheduled backup, or asks for one. A restore can then go back to this time. */
 final class Backup extends Action {
@@ -41,13 +43,12 @@ final class Backup extends Action {
     /** The first backup that begins from now on. A running one may end first, after which another interval must pass. */
     private static JsonNode scheduled(World world) {
         Instant now = world.calendar().instant().plusMillis(1);
-        List<JsonNode> newest = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         world.site().repeatUntil(() -> "no backup is made: " + world.api().get("/backups/status"), () -> {
             JsonNode status = world.api().get("/backups/status");
             String last = status.path("lastBackupAt").asText("1970-01-01T00:00:00Z");
-            if (newest.isEmpty()
-                    || !newest.getLast().path("lastBackupAt").asText().equals(last)) {
-                newest.add(status);
+            // time passes only once for each backup, since that ends the lease of a running one
+            if (seen.add(last)) {
                 if (Instant.parse(last).isAfter(now)) {
                     return true;
                 }
