@@ -3,6 +3,7 @@ package io.jofka.node.tier.restore;
 import com.google.common.collect.Maps;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
 import java.util.List;
@@ -24,12 +25,26 @@ record Position(TopicPlan topic, SavedProgress saved) {
                 .collect(Collectors.groupingBy(one -> one.saved().getName(), TreeMap::new, Collectors.toList()));
     }
 
+    /** The starts of the partitions that the topic has got since the backup. */
+    static Stream<Position> inAddedPartitions(TopicPlan topic, ClusterImage image) {
+        return image.topic(topic.id()).stream()
+                .flatMap(own -> own.partitions().stream().skip(topic.logs().size()))
+                .map(added -> new Position(
+                        topic,
+                        SavedProgress.newBuilder()
+                                .setPartition(added.partition())
+                                .build()));
+    }
+
     TopicPartition partition() {
         return new TopicPartition(topic.id(), saved.getPartition());
     }
 
+    /** Empty for a partition that was added after the backup. */
     SavedLog log() {
-        return topic.logs().get(saved.getPartition());
+        return saved.getPartition() < topic.logs().size()
+                ? topic.logs().get(saved.getPartition())
+                : SavedLog.getDefaultInstance();
     }
 
     long offset() {

@@ -130,7 +130,9 @@ record QueuePlanner(
         } else if (existing.isEmpty()) {
             requireFreeName(name);
         }
-        all.stream().filter(_ -> request.kind() == RestoreRequest.Kind.QUEUE).forEach(one -> requireJobs(name, one));
+        List<Position> positions = request.kind() == RestoreRequest.Kind.QUEUE
+                ? rewound(name, read, all)
+                : all.stream().filter(one -> getsState.test(one.topic())).toList();
         // only a store is trusted with the rights under which webhooks and schedules run, and a copy must call no
         // webhook
         boolean isTrusted = !input.isFolder() && !request.isCopy();
@@ -153,11 +155,21 @@ record QueuePlanner(
         return Optional.of(new QueuePlan(
                 new QueueRef(name, definition),
                 names,
-                all.stream().filter(one -> getsState.test(one.topic())).toList(),
+                positions,
                 isNew ? configs(saved.name(), name) : Map.of(),
                 resumes,
                 schedules.plan(schedules.saved(saved)),
                 isTrusted));
+    }
+
+    /** The positions of a queue that is restored without its topics. Every job of an added partition is newer than the backup. */
+    private List<Position> rewound(String queue, List<TopicPlan> read, List<Position> saved) {
+        List<Position> all = Stream.concat(
+                        saved.stream(),
+                        read.stream().flatMap(topic -> Position.inAddedPartitions(topic, input.ownImage())))
+                .toList();
+        all.forEach(one -> requireJobs(queue, one));
+        return all;
     }
 
     /** Only the queue may have kept retention from its old jobs. */
