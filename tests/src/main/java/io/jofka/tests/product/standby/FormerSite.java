@@ -81,6 +81,21 @@ public final class FormerSite {
         }
     }
 
+    /** Waits until the link of the active site has compared all subjects. It copies the second new one only after a whole scan. */
+    public void awaitSchemaScan() {
+        for (int i = 0; i < 2; i++) {
+            String name = "scan" + world.nextId();
+            String path = "//subjects/" + name + "/versions";
+            String schema = "{\"type\":\"record\",\"name\":\"" + name + "\",\"fields\":[]}";
+            site.api().change(Request.post(path, Map.of("schema", schema))).orFail();
+            world.site()
+                    .eventually(
+                            Rule.COPIED,
+                            () -> "the link does not copy the subject " + name,
+                            () -> world.api().send(Request.get(path)).isOk());
+        }
+    }
+
     /** Does what the manual asks for before this site follows the active one. */
     void prepare(boolean discards) {
         if (wasLost) {

@@ -68,6 +68,13 @@ public final class SchemaCopy {
         public Subject(String name) {
             this(name, name, false);
         }
+
+        /** A version under another name loses the mark of the link that copied it, which would take it for deleted at the source. */
+        private StoredVersion adapt(StoredVersion version) {
+            return there.equals(here)
+                    ? version
+                    : version.toBuilder().clearOrigin().build();
+        }
     }
 
     /** What is copied, besides the versions that it references. No id up to {@code maxId} is issued here afterwards. */
@@ -139,7 +146,9 @@ public final class SchemaCopy {
                 .forEach(some -> copy.reserve(copy.there.maxId(), some));
         copy.reserve(scope.maxId(), List.of());
         for (Subject subject : scope.subjects()) {
-            copy.there.versions(subject.there(), true).forEach(version -> copy.copyVersion(subject.here(), version));
+            copy.there
+                    .versions(subject.there(), true)
+                    .forEach(version -> copy.copyVersion(subject.here(), subject.adapt(version)));
             if (copy.isLink) {
                 copy.followDeletions(subject.here());
                 copy.followLevel(subject.here());
