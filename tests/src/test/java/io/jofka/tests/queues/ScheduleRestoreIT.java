@@ -301,6 +301,17 @@ class ScheduleRestoreIT {
                 containsString("Jobs that were finished or cancelled after the backup are open again"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"grownA, topic list, --queue grownA", "grownB, topic delete grownB, --topic grownB"})
+    void aRestoreNamesTheTopicsInWhichAQueueKeepsItsProgress(String name, String before, String selection) {
+        TestQueue queue = TestQueue.create(node.api(), name, 1, "");
+        cli("backup", "topic create " + name + "-2");
+        queue.put("", "{'topics':['%s','%s-2']}".formatted(name, name)).orFail();
+        assertThat(
+                cli("queue pause " + name, before, "restore file:DIR/store " + selection),
+                containsString("are open again, except in topic " + name + "-2, where the queue keeps its progress."));
+    }
+
     @Test
     void neitherARewindNorANewExpressionSkipsOwedTimes() {
         TestQueue queue = TestQueue.create(node.api(), "owing", 1, "");

@@ -147,7 +147,8 @@ record QueuePlanner(
         boolean resumes = isNew && request.resumesQueues() && !definition.hasPush();
         notes.add("Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
                 + (resumes ? " runs again." : " is paused until 'jofka queue resume'.")
-                + " Jobs that were finished or cancelled after the backup are open again.");
+                + " Jobs that were finished or cancelled after the backup are open again"
+                + existing.map(queue -> exceptIn(queue, names)).orElse("") + ".");
         if (existing.isEmpty() && saved.definition().hasPush() && !isTrusted) {
             notes.add(howToSet(name, saved.definition().getPush()));
         }
@@ -160,6 +161,19 @@ record QueuePlanner(
                 resumes,
                 schedules.plan(schedules.saved(saved)),
                 isTrusted));
+    }
+
+    /** The clause about the topics of an existing queue in which it gets neither saved state nor restored records. */
+    private String exceptIn(QueueRef queue, List<String> withState) {
+        List<String> kept = queue.topics().stream()
+                .filter(name -> !withState.contains(name))
+                .filter(name -> topics.stream()
+                        .noneMatch(topic -> topic.isWritten() && topic.name().equals(name)))
+                .toList();
+        return kept.isEmpty()
+                ? ""
+                : ", except in " + (kept.size() == 1 ? "topic " : "topics ") + String.join(", ", kept)
+                        + ", where the queue keeps its progress";
     }
 
     /** The positions of a queue that is restored without its topics. Every job of an added partition is newer than the backup. */
