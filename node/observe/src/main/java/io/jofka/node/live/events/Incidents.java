@@ -221,13 +221,14 @@ public final class Incidents {
                     "Node " + state.controller() + " became the controller after " + text(ms),
                     ms));
         }
+        // without a controller, the metadata goes on naming leaders that have failed
         boolean led = state.health().offline() == 0
-                && (online || state.health().leaders().getOrDefault(incident.node, 0) == 0);
+                && state.health().leaders().keySet().stream().allMatch(leader -> isOnline(leader, state));
         if (led && incident.ledMs == Incident.NOT_YET) {
             incident.ledMs = ms;
             steps.add(step(incident, "led", "All partitions have a leader again after " + text(ms), ms));
         }
-        if (incident.causeEnded && online && healthy) {
+        if (incident.causeEnded && online && led && healthy) {
             incident.inSyncMs = ms;
             incident.closed = true;
             steps.add(step(incident, "recovered", "All replicas are in sync again after " + text(ms), ms));

@@ -111,6 +111,19 @@ class IncidentsTest {
     }
 
     @Test
+    void aLeaderThatDoesNotAnswerIsNoLeaderInTheIncidentOfAnotherNode() {
+        // without a quorum, the metadata goes on naming node 2 as the leader
+        ClusterState alone = state(0, 2, List.of(2, 1, 3), Set.of(), Set.of(1));
+        var _ = incidents.onEvent(event(0, "node.silent", Map.of("node", 3)), alone);
+        var _ = incidents.update(alone);
+        var _ = incidents.update(state(5_000, 2, List.of(2, 1, 3), Set.of(), Set.of(1, 3)));
+        Incident incident = incidents.all().getFirst();
+        assertThat(List.of(incident.ledMs, incident.inSyncMs), contains(Incident.NOT_YET, Incident.NOT_YET));
+        var _ = incidents.update(healthy(9_000));
+        assertThat(List.of(incident.ledMs, incident.inSyncMs), contains(9_000L, 9_000L));
+    }
+
+    @Test
     void aNodeThatNobodyKilledOnPurposeIsOneToo() {
         ClusterState gone = state(0, 2, List.of(2, 1, 3), Set.of(), Set.of(1, 3));
         Event silent = event(0, "node.silent", Map.of("node", 2));
