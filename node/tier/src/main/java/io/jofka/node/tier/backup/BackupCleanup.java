@@ -12,10 +12,19 @@ import java.util.stream.LongStream;
 
 /** Deletes backups, and then the chunks that no backup names. Blocks; the caller holds the pin, so no backup is being written. */
 record BackupCleanup(BackupStore store, StorePin pin) {
+    /** Only reads, and needs no pin. The chunks of a running backup count as unused. */
+    static boolean hasUnusedChunks(BackupStore store) {
+        Set<String> unused = chunks(store);
+        Set<Long> seen = new HashSet<>();
+        for (BackupStore.Listed listed : store.list()) {
+            store.readStored(listed).ifPresent(found -> keep(store, found, seen, unused));
+        }
+        return !unused.isEmpty();
+    }
+
     /** Returns why chunks may be left. */
     Optional<String> delete(List<BackupStore.Listed> backups) {
-        Set<String> unused = new HashSet<>(
-                new VerifiedReads(store.store()).sizes(store.chunkDirectory()).keySet());
+        Set<String> unused = chunks(store);
         for (BackupStore.Listed backup : backups.reversed()) {
             pin.renew();
             store.delete(backup);
@@ -34,16 +43,26 @@ record BackupCleanup(BackupStore store, StorePin pin) {
                         + " cannot be read. Put " + listed.key() + " back, or run 'jofka backup delete --at "
                         + listed.time() + "'.");
             }
-            objectIds(found.get()).filter(seen::add).forEach(id -> {
-                unused.remove(store.key(id));
-                unused.remove(store.damageMarker(id));
-            });
+            keep(store, found.get(), seen, unused);
         }
         for (String key : unused) {
             pin.renew();
             store.store().delete(key).join();
         }
         return Optional.empty();
+    }
+
+    private static Set<String> chunks(BackupStore store) {
+        return new HashSet<>(
+                new VerifiedReads(store.store()).sizes(store.chunkDirectory()).keySet());
+    }
+
+    /** Takes the objects that a backup names out of the unused ones. */
+    private static void keep(BackupStore store, BackupStore.Stored backup, Set<Long> seen, Set<String> unused) {
+        objectIds(backup).filter(seen::add).forEach(id -> {
+            unused.remove(store.key(id));
+            unused.remove(store.damageMarker(id));
+        });
     }
 
     private static LongStream objectIds(BackupStore.Stored stored) {

@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -64,9 +63,6 @@ public final class Backups {
     private final Schedule schedule;
     private final long startedMs;
     private final Map<LeasedStore, Long> cleanedMs = new ConcurrentHashMap<>();
-
-    /** Whether a backup or a cleanup has failed, so that the store may have chunks that no backup names. */
-    private final AtomicBoolean hasOrphans = new AtomicBoolean();
 
     private volatile boolean isStopping;
 
@@ -158,8 +154,8 @@ public final class Backups {
             saved = new BackupRun(cuts, new BackupTarget(target, pin, tiered, schedule.keepMs() / 7, _ -> {}), previous)
                     .save(_ -> true, topic -> exclusion(topic, onlyTiered));
         } catch (RuntimeException e) {
-            // not after a failed write of the manifest, which may still take effect
-            hasOrphans.set(true);
+            // the cleanup is due at once, but not after a failed write of the manifest, which may still take effect
+            cleanedMs.remove(store);
             throw e;
         }
         Backup backup = BackupContents.indexed(
@@ -212,37 +208,32 @@ public final class Backups {
     }
 
     /**
-     * Deletes the expired backups in a store of this cluster, and the chunks of failed ones, if that is due.
+     * Deletes the expired backups in a store of this cluster, and the chunks that a failed backup or cleanup has left, if that is due.
      *
      * @param of the store of the backups, or one that had them earlier
      */
     public void cleanUpIfDue(LeasedStore of) {
         boolean isCurrent = of.equals(store);
         long nowMs = cluster.wallMs();
-        boolean isUrgent = isCurrent && hasOrphans.getAndSet(false);
-        if (!isUrgent
-                && Math.abs(nowMs - cleanedMs.getOrDefault(of, 0L))
-                        < Math.min(MAX_CLEANUP_PERIOD_MS, schedule.keepMs() / 100)) {
+        if (Math.abs(nowMs - cleanedMs.getOrDefault(of, 0L))
+                < Math.min(MAX_CLEANUP_PERIOD_MS, schedule.keepMs() / 100)) {
             return;
         }
         BackupStore backups = backupsIn(of);
         try {
-            if (isUrgent
-                    || !expired(backups, isCurrent).isEmpty()
-                    || (isCurrent && row(CLEANUP_PROBLEM).isPresent())) {
+            if (!expired(backups, isCurrent).isEmpty()
+                    || (isCurrent && row(CLEANUP_PROBLEM).isPresent())
+                    || BackupCleanup.hasUnusedChunks(backups)) {
                 try (StorePin pin = StorePin.ofStore(cluster, () -> isStopping)) {
                     report(CLEANUP_PROBLEM, new BackupCleanup(backups, pin).delete(expired(backups, isCurrent)));
                 }
             }
             cleanedMs.put(of, nowMs);
-        } catch (RuntimeException e) {
-            hasOrphans.compareAndSet(false, isCurrent);
-            if (e instanceof CompletionException) {
-                report(
-                        CLEANUP_PROBLEM,
-                        Optional.of("Expired backups cannot be deleted: "
-                                + Throwables.getRootCause(e).getMessage()));
-            }
+        } catch (CompletionException e) {
+            report(
+                    CLEANUP_PROBLEM,
+                    Optional.of("Expired backups cannot be deleted: "
+                            + Throwables.getRootCause(e).getMessage()));
             throw e;
         }
     }

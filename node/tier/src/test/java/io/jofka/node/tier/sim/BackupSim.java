@@ -5,6 +5,8 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.api.model.BackupInfo;
 import io.jofka.api.sim.PinnedSeeds;
@@ -60,7 +62,11 @@ class BackupSim {
             workload = new BackupWorkload(world, site);
             tiering = new ModelTiering(world, site);
             world.actors.add(tiering::step);
-            backups = new Backups(
+            backups = startBackups();
+        }
+
+        private Backups startBackups() {
+            return new Backups(
                     new Cuts(site.cluster, workload.gate.holds),
                     site.store,
                     Optional.of(site::manifest),
@@ -188,6 +194,23 @@ class BackupSim {
     }
 
     @Test
+    void aRestartedNodeDeletesTheChunksThatAnInterruptedCleanupHasLeft() {
+        Run run = new Run(1, BackupBug.NONE);
+        String chunks = run.site.generation() + "/chunks/";
+        String manifests = run.site.generation() + "/backups/";
+        Set<String> keys = run.world.store.objects().keySet();
+        OpenAccess.run(() -> {
+            run.world.act(200);
+            run.world.actors.clear();
+            run.backUp();
+            assertThat(keys, hasItem(startsWith(chunks)));
+            keys.removeIf(key -> key.startsWith(manifests));
+            run.startBackups().cleanUpIfDue(run.site.store);
+        });
+        assertThat(keys, not(hasItem(startsWith(chunks))));
+    }
+
+    @Test
     void rarePathsAreReached() {
         PinnedSeeds.assertReach(
                 List.of(
@@ -198,8 +221,8 @@ class BackupSim {
                         "an interrupted restore",
                         "a copied object"),
                 seed -> run(seed, BackupBug.NONE),
-                3,
-                5);
+                16,
+                18);
     }
 
     @ParameterizedTest
