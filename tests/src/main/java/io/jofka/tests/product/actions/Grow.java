@@ -31,9 +31,7 @@ final class Grow extends Action {
                     .mapToObj(partition ->
                             Map.<String, Object>of("topic", name, "partition", partition, "replicas", site.members()))
                     .toList();
-            world.api()
-                    .change(Request.post("/reassignments", Map.of("moves", moves)))
-                    .orFail();
+            Move.begin(world, moves);
             site.settle();
             Map<String, Object> configs = Map.of("configs", Map.of("min.insync.replicas", 2));
             world.api()

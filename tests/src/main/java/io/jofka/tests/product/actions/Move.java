@@ -34,14 +34,20 @@ final class Move extends Action {
                     step.number("partition") % topic.partitions(),
                     "replicas",
                     replicas);
-            Request request = Request.post("/reassignments", Map.of("moves", List.of(move)));
+            begin(world, List.of(move));
+        });
+    }
+
+    /** A node that is down or draining gets no new replica. After a pause of the machine, any node may count as down for a moment. */
+    static void begin(World world, List<Map<String, Object>> moves) {
+        Request request = Request.post("/reassignments", Map.of("moves", moves));
+        world.site().repeatUntil(() -> "a cluster without faults rejects " + request, () -> {
             Response response = world.api().change(request);
             if (!response.isOk()) {
-                // a node that is down or draining gets no new replica
                 response.expect(false, "invalid-replica-assignment");
                 world.site().settle();
-                world.api().change(request).orFail();
             }
+            return response.isOk();
         });
     }
 }
