@@ -80,8 +80,7 @@ final class SchemaSync {
             int issued = Math.max(highestId, reader.maxId(highestId));
             int above = Math.clamp((long) issued + RESERVED_IDS, 0, Math.max(issued, Integer.MAX_VALUE / 2));
             int reserved = link.getHasReservedIds() ? 0 : above;
-            Policy mirroring = link.getAdopt() ? Policy.LINK_ADOPTS : Policy.LINK_MIRRORS;
-            Policy policy = LinkRows.mirrors(context.image(), link) ? mirroring : Policy.LINK_ADDS;
+            Policy policy = Policy.ofLink(LinkRows.mirrors(context.image(), link), link.getAdopt());
             SchemaCopy.Plan plan = plan(link, here, content.put("maxId", issued), policy, subjects, reserved);
             report.add(new Report(plan.texts(), plan.findings()));
             for (String what : reader.unsupported()) {

@@ -31,13 +31,25 @@ public final class SchemaCopy {
     private static final Map<String, String> DEFAULTS = Map.of(
             "compatibility", "BACKWARD", "compatibilityPolicy", "STRICT", "normalize", "false", "mode", "READWRITE");
 
-    /** The first three only add. A link that adopts mirrors, and also replaces the versions and levels that were set here. */
+    /**
+     * The first four only add. A link that adopts mirrors, and also replaces the versions and levels that were set here. It names the
+     * versions that only this registry has, also when it has promoted topics and only adds.
+     */
     public enum Policy {
         IMPORT,
         RESTORE,
         LINK_ADDS,
+        LINK_ADDS_AFTER_ADOPTING,
         LINK_MIRRORS,
         LINK_ADOPTS;
+
+        /** @param mirrors whether all changes of the link's source follow */
+        public static Policy ofLink(boolean mirrors, boolean adopts) {
+            if (mirrors) {
+                return adopts ? LINK_ADOPTS : LINK_MIRRORS;
+            }
+            return adopts ? LINK_ADDS_AFTER_ADOPTING : LINK_ADDS;
+        }
 
         /** Why a version is not copied. An invalid schema, an invalid subject and a schema over a limit are no conflicts. */
         public Finding rejection(String subject, int number, int id, RegistryError error) {
@@ -133,7 +145,7 @@ public final class SchemaCopy {
                         .allMatch(id -> there.schema(id)
                                 .map(schema -> SchemaIdentity.areEqual(schema, here.requireSchema(id)))
                                 .orElse(id <= there.maxId()));
-        this.mirrors = isLink && isIntact && policy != Policy.LINK_ADDS;
+        this.mirrors = isIntact && (policy == Policy.LINK_MIRRORS || policy == Policy.LINK_ADOPTS);
     }
 
     /** @param maxBytes the size up to which this registry may grow */
@@ -227,9 +239,10 @@ public final class SchemaCopy {
     }
 
     private void followDeletions(String subject) {
+        boolean namesOwn = policy == Policy.LINK_ADOPTS || policy == Policy.LINK_ADDS_AFTER_ADOPTING;
         for (var own : here.versions(subject, true).toList()) {
             if (there.version(subject, own.getNumber(), true).isPresent()
-                    || (!isCopy(own) && (policy != Policy.LINK_ADOPTS || own.getDeleted()))
+                    || (!isCopy(own) && (!namesOwn || own.getDeleted()))
                     || subject.equals(RegistryState.lost(subject, own.getId()))) {
                 continue;
             }

@@ -143,9 +143,9 @@ class SchemaCopyTest {
 
     @Test
     void everyPolicyConvergesAndKeepsAllIdsAndAMirrorEqualsItsSource() {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < 12 * Policy.values().length; seed++) {
             Random random = new Random(seed);
-            Policy policy = List.of(Policy.values()).get(seed % 5);
+            Policy policy = List.of(Policy.values()).get(seed / 12);
             boolean changesHere = seed % 2 == 1;
             there = registry();
             here = registry();
