@@ -163,6 +163,22 @@ class StandbyIT {
         assertThat(standby.site.read("trip-late"), contains("0=new", "1=never copied"));
     }
 
+    /** Otherwise each site would mirror the schemas and ACLs of the other, and a deletion could be undone. */
+    @Test
+    void aLinkThatWasResumedAfterAFailoverAlsoEndsOnTheWayBack() throws IOException {
+        link("resumed", "--purpose standby");
+        standby.cli("link promote resumed --accept-loss").ok();
+        standby.cli("link resume resumed").ok();
+
+        main.cli("link create resumed --topics resumed-* --purpose standby --adopt --discard")
+                .ok();
+
+        Await.until(
+                Site.DEADLINE,
+                "the old link ends",
+                () -> standby.node.api().get("/links/resumed").status() == 404);
+    }
+
     @Test
     void aGroupThatHasHadAMemberKeepsItsOffsetsWhenItsOldGroupGoes() throws IOException {
         link("moved", "--groups moved*");

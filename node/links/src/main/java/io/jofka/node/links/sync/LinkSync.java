@@ -156,7 +156,7 @@ public final class LinkSync implements AutoCloseable {
         Set<String> atSource =
                 Sets.intersection(promoted.keySet(), source.topics().keySet());
         if (link.getIsStandby()
-                && link.getIsFinished()
+                && LinkRows.copies(context.image(), name).isEmpty()
                 && !atSource.isEmpty()
                 && source.copies().containsAll(atSource)) {
             // the source follows this cluster, so there is nothing left to watch
