@@ -23,7 +23,7 @@ class GroupSim {
         10, 42, 4_132, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801, 5_546_467, 3_876_473_985L
     };
 
-    private static final long[] FOUND_WITH_STREAMS = {140_920_336, 2_748_750_236L, 2_748_750_515L};
+    private static final long[] FOUND_WITH_STREAMS = {140_920_336, 223_951_306, 2_748_750_236L, 2_748_750_515L};
 
     /** The timeout detects steps that never end. */
     @Test

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,11 @@ abstract class SimMember {
 
     /** Starts to read partitions at their committed offsets. */
     final void open(PartitionSet partitions, Runnable then) {
+        open(partitions, () -> true, then);
+    }
+
+    /** The same, unless the member no longer wants them when the response arrives. */
+    final void open(PartitionSet partitions, BooleanSupplier isWanted, Runnable then) {
         if (partitions.isEmpty()) {
             then.run();
             return;
@@ -145,13 +151,16 @@ abstract class SimMember {
         send(request, TIMEOUT_MS, outcome -> {
             if (outcome instanceof Outcome.Ok<Offsets>(Offsets found)) {
                 checks.fetched(acknowledged, partitions, found.offsets());
+                if (!isWanted.getAsBoolean()) {
+                    return;
+                }
                 partitions.forEach(partition -> positions.put(partition, 0L));
                 found.offsets()
                         .forEach(entry -> positions.put(
                                 entry.offset().partition(), entry.offset().offset()));
                 then.run();
             } else {
-                after(50, () -> open(partitions, then));
+                after(50, () -> open(partitions, isWanted, then));
             }
         });
     }

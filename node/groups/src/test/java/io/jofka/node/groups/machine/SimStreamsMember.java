@@ -174,14 +174,10 @@ final class SimStreamsMember extends SimMember {
                         return;
                     }
                     close(lost);
-                    open(added, () -> {
-                        if (thisIncarnation == incarnation) {
-                            moving = false;
-                            unsaid = true;
-                            tasks = next;
-                        } else {
-                            close(added);
-                        }
+                    open(added, () -> thisIncarnation == incarnation, () -> {
+                        moving = false;
+                        unsaid = true;
+                        tasks = next;
                     });
                 }));
     }
