@@ -9,9 +9,12 @@ import java.util.function.BooleanSupplier;
 public final class GroupRules {
     private GroupRules() {}
 
-    /** An offset beyond the end of the copy would skip the records that get those offsets after a failover. */
+    /**
+     * An offset beyond the end of the copy would skip the records that get those offsets after a failover. One below its start stays, so
+     * that the group is told about the records that were deleted before it read them.
+     */
     public static long limit(long committedAtSource, long start, long highWatermark) {
-        return Math.clamp(committedAtSource, start, Math.max(start, highWatermark));
+        return Math.min(committedAtSource, Math.max(start, highWatermark));
     }
 
     /**

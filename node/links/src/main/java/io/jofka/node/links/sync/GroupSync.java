@@ -123,12 +123,12 @@ record GroupSync(
             PartitionOffsets log = local.get(partition);
             long start = log == null ? 0 : log.logStartOffset();
             var here = offsets.get(id);
-            long from = here == null ? start : here.offset().offset();
+            long from = here == null ? start : Math.max(start, here.offset().offset());
             boolean isFinal = log != null && isSafe.test(partition, from);
             // without a leader, a partition only counts as present
             if (log != null || here != null) {
-                long position =
-                        log != null && isFinal ? GroupRules.limit(offset.offset(), start, log.highWatermark()) : start;
+                long safeEnd = log != null && isFinal ? log.highWatermark() : start;
+                long position = GroupRules.limit(offset.offset(), start, safeEnd);
                 var commit = new NewOffset(id, position, NewOffset.COPIED, isFinal ? offset.metadata() : "");
                 wanted.add(new OffsetPlan.Wanted(commit, offset.offset(), isFinal, partition.toString()));
             }

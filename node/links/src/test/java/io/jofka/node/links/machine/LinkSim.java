@@ -159,7 +159,7 @@ final class LinkSim {
         private void syncGroup() {
             long start = copy.leader.logStartOffset();
             copiedGroupOffset = GroupRules.limit(groupOffset, start, copy.leader.highWatermark());
-            assertThat(copiedGroupOffset, lessThanOrEqualTo(Math.max(groupOffset, start)));
+            assertThat(copiedGroupOffset, lessThanOrEqualTo(groupOffset));
             if (copy.leader.highWatermark() >= source.highWatermark) {
                 storedCompleteMs = nowMs;
             }
@@ -294,7 +294,7 @@ final class LinkSim {
                 assertThat(
                         copied.stream().filter(entry -> entry.offset() >= from).toList(), is(original));
             }
-            if (groupOffset >= from && groupOffset <= source.highWatermark) {
+            if (groupOffset <= source.highWatermark) {
                 assertThat(copiedGroupOffset, is(groupOffset));
             }
         }
