@@ -73,6 +73,11 @@
     <version.netty>4.2.22.Final</version.netty>
     <!-- Avro needs Jackson 2, so the validator of JSON Schema stays on its line for that version -->
     <version.jackson>2.23.1</version.jackson>
+    <version.jackson3>3.3.1</version.jackson3>
+    <version.bouncycastle>1.87</version.bouncycastle>
+    <version.httpclient>5.7</version.httpclient>
+    <version.commons-io>2.22.0</version.commons-io>
+    <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.fastcsv>4.4.1</version.fastcsv>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.37.1</version.protobuf>
@@ -104,8 +109,7 @@
     <version.jmh>1.37</version.jmh>
     <version.slf4j>2.0.20</version.slf4j>
 
-    <!-- compiler settings that modules may lower (api is read by older JVMs) -->
-    <release>25</release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- ./jofka compiles inside Maven, where javac warms up once for all modules -->
     <compiler.fork>true</compiler.fork>
     <!-- the npm script that builds the web console -->
@@ -174,6 +178,12 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><version>${version.kafka}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${version.kafka}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${version.jackson3}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson3}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${version.bouncycastle}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${version.httpclient}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${version.commons-io}</version></dependency>
+      <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${version.hdrhistogram}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${version.fastcsv}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${version.picocli}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${version.h2}</version></dependency>
@@ -292,7 +302,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <release>${release}</release>
             <parameters>true</parameters>
             <fork>${compiler.fork}</fork>
             <showWarnings>true</showWarnings>

@@ -7,7 +7,6 @@
   <artifactId>jofka-api</artifactId>
   <name>Jofka API</name>
   <description>What leaves the process: record batches, the fault catalogue, limits. No I/O.</description>
-  <properties><release>17</release></properties>
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>

@@ -7,7 +7,6 @@
   <artifactId>jofka-sdk</artifactId>
   <name>Jofka SDK for Java</name>
   <description>Producer, consumer, live tail and administration over REST. Needs nothing of Kafka.</description>
-  <properties><release>17</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
@@ -26,7 +25,7 @@
         <dependency><groupId>org.hamcrest</groupId><artifactId>hamcrest</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.3.1</version><scope>test</scope></dependency>
+        <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
         <!-- checks classes without locks in every order of their accesses to memory -->
         <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
         <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

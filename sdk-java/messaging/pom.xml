@@ -9,7 +9,6 @@
   <artifactId>jofka-messaging</artifactId>
   <name>Jofka connector for Reactive Messaging</name>
   <description>Connects the channels of MicroProfile Reactive Messaging 3.0 to topics.</description>
-  <properties><release>17</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

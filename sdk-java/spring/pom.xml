@@ -10,7 +10,6 @@
   <name>Jofka starter for Spring Boot</name>
   <description>A client, producers, listeners and workers as beans of Spring Boot, with health, metrics and a node for tests.</description>
   <properties>
-    <release>17</release>
     <!-- Spring Boot's BOM is not imported, since Maven would download its imports even to build only the node -->
     <version.spring-boot>4.2.1</version.spring-boot>
     <version.spring>7.1.1</version.spring>

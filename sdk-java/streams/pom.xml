@@ -9,7 +9,6 @@
   <artifactId>jofka-streams</artifactId>
   <name>Jofka Streams for Java</name>
   <description>Stream processing with the Jofka SDK: pipelines, tables and joins over topics, with their state.</description>
-  <properties><release>21</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

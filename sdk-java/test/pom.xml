@@ -9,7 +9,6 @@
   <artifactId>jofka-test</artifactId>
   <name>Jofka for Java tests</name>
   <description>Nodes and clusters that run inside the JVM of a test, and an extension for JUnit 5.</description>
-  <properties><release>21</release></properties>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -59,7 +59,7 @@ final class Javac {
         }
         Progress.print("compiling " + sources.size() + " files of " + module.name());
         List<String> arguments = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-nowarn"));
-        arguments.addAll(List.of("-encoding", "UTF-8", "--release", Integer.toString(module.release())));
+        arguments.addAll(List.of("-encoding", "UTF-8"));
         arguments.addAll(List.of("-d", output.toString(), "-cp", String.join(File.pathSeparator, module.classPath())));
         sources.forEach(source -> arguments.add(source.toString()));
         // beside a module descriptor, javac would look for the libraries on the module path

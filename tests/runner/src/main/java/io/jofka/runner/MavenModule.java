@@ -13,12 +13,10 @@ import java.util.stream.Collectors;
  *
  * @param path its directory, from the root of the checkout
  * @param uses the other artifacts that its pom names
- * @param release the version of Java that it is compiled for
  */
-record MavenModule(String path, Path directory, String artifact, Set<String> uses, int release) {
+record MavenModule(String path, Path directory, String artifact, Set<String> uses) {
     private static final Pattern OWN_ARTIFACT = Pattern.compile("(?m)^ {2}<artifactId>([^<]*)</artifactId>");
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]*)</artifactId>");
-    private static final Pattern RELEASE = Pattern.compile("<release>(\\d+)</release>");
 
     static MavenModule read(Path root, String path) {
         String pom = TextFiles.read(root.resolve(path).resolve("pom.xml"));
@@ -26,9 +24,7 @@ record MavenModule(String path, Path directory, String artifact, Set<String> use
         Set<String> uses = values(ARTIFACT, pom).stream()
                 .filter(other -> !other.equals(artifact))
                 .collect(Collectors.toUnmodifiableSet());
-        String release =
-                values(RELEASE, pom + TextFiles.read(root.resolve("pom.xml"))).getFirst();
-        return new MavenModule(path, root.resolve(path), artifact, uses, Integer.parseInt(release));
+        return new MavenModule(path, root.resolve(path), artifact, uses);
     }
 
     private static List<String> values(Pattern pattern, String text) {
