@@ -13,7 +13,7 @@ record SampleCheckout(Path root) {
         this.root = root;
         write(
                 "pom.xml",
-                "<release>25</release><module>api</module>\n<module>node</module>\n<module>node/groups</module>\n");
+                "<module>api</module>\n<module>node</module>\n<module>node/groups</module>\n");
         write("api/pom.xml", "  <artifactId>api</artifactId>\n");
         write("node/groups/pom.xml", "  <artifactId>groups</artifactId>\n      <artifactId>api</artifactId>\n");
         write("node/pom.xml", "  <artifactId>node</artifactId>\n      <artifactId>groups</artifactId>\n");
