@@ -12,10 +12,6 @@ public record ConfigPage(
         @Nullable String nextPageToken,
         int total,
         @Nullable RetentionEffect effect) {
-    public ConfigPage(List<ConfigEntry> items, @Nullable String nextPageToken, int total) {
-        this(items, nextPageToken, total, null);
-    }
-
     public ConfigPage withEffect(RetentionEffect ofDryRun) {
         return new ConfigPage(items, nextPageToken, total, ofDryRun);
     }

@@ -15,14 +15,4 @@ public record CopyResult(
         SearchProgress progress,
         long missedOffsets,
         long heldBackOffsets,
-        int otherOrigins) {
-    public CopyResult(
-            int copied,
-            String cursor,
-            boolean atEnd,
-            SearchProgress progress,
-            long missedOffsets,
-            long heldBackOffsets) {
-        this(copied, cursor, atEnd, progress, missedOffsets, heldBackOffsets, 0);
-    }
-}
+        int otherOrigins) {}

@@ -16,10 +16,4 @@ public record Decommission(
         int stuck,
         @Nullable String firstStuck,
         boolean voter,
-        @Nullable String waitsFor) {
-    /** Creates the progress of a node that does not wait for anything. */
-    public Decommission(
-            int node, String state, int replicas, int moving, int stuck, @Nullable String firstStuck, boolean voter) {
-        this(node, state, replicas, moving, stuck, firstStuck, voter, null);
-    }
-}
+        @Nullable String waitsFor) {}

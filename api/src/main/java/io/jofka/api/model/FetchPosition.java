@@ -4,8 +4,4 @@ import org.jspecify.annotations.Nullable;
 
 /** @param topicId keeps a commit from applying to a later topic of that name */
 public record FetchPosition(
-        String topic, int partition, long offset, @Nullable String topicId) {
-    public FetchPosition(String topic, int partition, long offset) {
-        this(topic, partition, offset, null);
-    }
-}
+        String topic, int partition, long offset, @Nullable String topicId) {}

@@ -10,8 +10,4 @@ import org.jspecify.annotations.Nullable;
 public record GroupFigures(
         @Nullable Long lagRecords,
         @Nullable Long lagChange,
-        @Nullable Long lagSeconds) {
-    public GroupFigures(@Nullable Long lagRecords, @Nullable Long lagChange) {
-        this(lagRecords, lagChange, null);
-    }
-}
+        @Nullable Long lagSeconds) {}

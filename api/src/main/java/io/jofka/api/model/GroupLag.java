@@ -9,9 +9,4 @@ public record GroupLag(
         long lagRecords,
         long lagSeconds,
         List<PartitionLag> partitions,
-        @Nullable Integer unavailablePartitions) {
-    /** With all partitions available. */
-    public GroupLag(String group, long lagRecords, long lagSeconds, List<PartitionLag> partitions) {
-        this(group, lagRecords, lagSeconds, partitions, null);
-    }
-}
+        @Nullable Integer unavailablePartitions) {}

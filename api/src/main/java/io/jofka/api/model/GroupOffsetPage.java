@@ -12,8 +12,4 @@ public record GroupOffsetPage(
         List<GroupOffset> items,
         @Nullable String nextPageToken,
         int total,
-        @Nullable List<TopicPartitions> pending) {
-    public GroupOffsetPage(List<GroupOffset> items, @Nullable String nextPageToken, int total) {
-        this(items, nextPageToken, total, null);
-    }
-}
+        @Nullable List<TopicPartitions> pending) {}

@@ -14,22 +14,4 @@ public record OffsetReset(
         @Nullable List<String> topics,
         @Nullable List<FetchPosition> offsets,
         @Nullable List<Integer> partitions,
-        @Nullable Boolean allowSkip) {
-    public OffsetReset(
-            @Nullable String to,
-            @Nullable Long shiftBy,
-            @Nullable List<String> topics,
-            @Nullable List<FetchPosition> offsets,
-            @Nullable List<Integer> partitions) {
-        this(to, shiftBy, topics, offsets, partitions, null);
-    }
-
-    /** For all partitions of the topics. */
-    public OffsetReset(
-            @Nullable String to,
-            @Nullable Long shiftBy,
-            @Nullable List<String> topics,
-            @Nullable List<FetchPosition> offsets) {
-        this(to, shiftBy, topics, offsets, null);
-    }
-}
+        @Nullable Boolean allowSkip) {}

@@ -11,16 +11,4 @@ public record PartitionLag(
         @Nullable Long lagRecords,
         @Nullable Long lagSeconds,
         @Nullable String member,
-        @Nullable Long deletedRecords) {
-    /** Without records that were deleted before the group read them. */
-    public PartitionLag(
-            String topic,
-            int partition,
-            @Nullable Long committedOffset,
-            @Nullable Long endOffset,
-            @Nullable Long lagRecords,
-            @Nullable Long lagSeconds,
-            @Nullable String member) {
-        this(topic, partition, committedOffset, endOffset, lagRecords, lagSeconds, member, null);
-    }
-}
+        @Nullable Long deletedRecords) {}

@@ -28,48 +28,4 @@ public record Push(
         @Nullable String where,
         @Nullable Instant failingSince,
         @Nullable Long disableAfterMs,
-        @Nullable String headerPrefix) {
-    public Push(
-            String url,
-            int concurrency,
-            int timeoutMs,
-            String body,
-            @Nullable String secret,
-            String state,
-            int failures,
-            @Nullable String lastError,
-            @Nullable Instant lastSuccess,
-            @Nullable Instant throttledUntil,
-            @Nullable List<String> headerNames,
-            @Nullable String where) {
-        this(
-                url,
-                concurrency,
-                timeoutMs,
-                body,
-                secret,
-                state,
-                failures,
-                lastError,
-                lastSuccess,
-                throttledUntil,
-                headerNames,
-                where,
-                null,
-                null,
-                null);
-    }
-
-    public Push(
-            String url,
-            int concurrency,
-            int timeoutMs,
-            String body,
-            @Nullable String secret,
-            String state,
-            int failures,
-            @Nullable String lastError,
-            @Nullable Instant lastSuccess) {
-        this(url, concurrency, timeoutMs, body, secret, state, failures, lastError, lastSuccess, null, null, null);
-    }
-}
+        @Nullable String headerPrefix) {}

@@ -26,27 +26,6 @@ public record PushSpec(
         @Nullable String where,
         @Nullable Long disableAfterMs,
         @Nullable String headerPrefix) {
-    public PushSpec(
-            @Nullable String url,
-            @Nullable Integer concurrency,
-            @Nullable Integer timeoutMs,
-            @Nullable String body,
-            @Nullable Boolean rotateSecret,
-            @Nullable String secret,
-            @Nullable Map<String, String> headers,
-            @Nullable String where) {
-        this(url, concurrency, timeoutMs, body, rotateSecret, secret, headers, where, null, null);
-    }
-
-    public PushSpec(
-            @Nullable String url,
-            @Nullable Integer concurrency,
-            @Nullable Integer timeoutMs,
-            @Nullable String body,
-            @Nullable Boolean rotateSecret) {
-        this(url, concurrency, timeoutMs, body, rotateSecret, null, null, null);
-    }
-
     /** Without the secret and the headers. */
     @Override
     public String toString() {

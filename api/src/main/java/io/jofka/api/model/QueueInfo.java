@@ -35,44 +35,4 @@ public record QueueInfo(
         @Nullable List<QueuePartition> partitions,
         @Nullable Push push,
         @Nullable Boolean estimated,
-        @Nullable Long removed) {
-    public QueueInfo(
-            String name,
-            List<String> topics,
-            long ready,
-            long waitingForKey,
-            long locked,
-            long delayed,
-            long dying,
-            long dead,
-            long expired,
-            long oldestSeconds,
-            @Nullable String blocked,
-            boolean paused,
-            int members,
-            int coordinator,
-            Map<String, String> configs,
-            @Nullable List<QueuePartition> partitions,
-            @Nullable Push push) {
-        this(
-                name,
-                topics,
-                ready,
-                waitingForKey,
-                locked,
-                delayed,
-                dying,
-                dead,
-                expired,
-                oldestSeconds,
-                blocked,
-                paused,
-                members,
-                coordinator,
-                configs,
-                partitions,
-                push,
-                null,
-                null);
-    }
-}
+        @Nullable Long removed) {}

@@ -14,8 +14,4 @@ public record QueuePartition(
         int partition,
         long startOffset,
         long lag,
-        @Nullable Long horizon) {
-    public QueuePartition(String topic, int partition, long startOffset, long lag) {
-        this(topic, partition, startOffset, lag, null);
-    }
-}
+        @Nullable Long horizon) {}

@@ -15,12 +15,4 @@ public record QueueReset(
         @Nullable String to,
         @Nullable List<RecordAddress> offsets,
         @Nullable Boolean includeCancelled,
-        @Nullable Boolean force) {
-    public QueueReset(@Nullable String to, @Nullable List<RecordAddress> offsets, @Nullable Boolean includeCancelled) {
-        this(to, offsets, includeCancelled, null);
-    }
-
-    public QueueReset(@Nullable String to, @Nullable List<RecordAddress> offsets) {
-        this(to, offsets, null);
-    }
-}
+        @Nullable Boolean force) {}

@@ -32,20 +32,6 @@ public record RegisteredSchema(
         references = List.copyOf(Objects.requireNonNullElse(references, List.of()));
     }
 
-    public RegisteredSchema(
-            String subject,
-            int version,
-            int id,
-            @Nullable String guid,
-            String schemaType,
-            String schema,
-            List<SchemaReference> references,
-            @Nullable Object metadata,
-            @Nullable Object ruleSet,
-            boolean deleted) {
-        this(subject, version, id, guid, schemaType, schema, references, metadata, ruleSet, deleted, null, null);
-    }
-
     public SchemaSpec spec() {
         return new SchemaSpec(schemaType, schema, references, metadata, ruleSet);
     }

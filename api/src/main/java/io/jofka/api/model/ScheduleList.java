@@ -5,8 +5,4 @@ import org.jspecify.annotations.Nullable;
 
 /** A page of the schedules of a queue, sorted by name. */
 public record ScheduleList(
-        List<ScheduleInfo> items, @Nullable String nextPageToken) {
-    public ScheduleList(List<ScheduleInfo> items) {
-        this(items, null);
-    }
-}
+        List<ScheduleInfo> items, @Nullable String nextPageToken) {}

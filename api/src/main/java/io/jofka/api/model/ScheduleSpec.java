@@ -26,20 +26,7 @@ public record ScheduleSpec(
         @Nullable String since,
         @Nullable Boolean paused,
         @Nullable String overlap) {
-    public ScheduleSpec(
-            String cron,
-            @Nullable String timeZone,
-            @Nullable String missed,
-            @Nullable String topic,
-            @Nullable String key,
-            @Nullable Object value,
-            @Nullable Map<String, String> headers,
-            @Nullable String since,
-            @Nullable Boolean paused) {
-        this(cron, timeZone, missed, topic, key, value, headers, since, paused, null);
-    }
-
     public static ScheduleSpec of(String cron, String timeZone, Object value) {
-        return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null, null);
+        return new ScheduleSpec(cron, timeZone, null, null, null, value, null, null, null, null);
     }
 }

@@ -9,14 +9,4 @@ public record TopicFigures(
         @Nullable Integer groups,
         @Nullable Long lagRecords,
         @Nullable String lagGroup,
-        @Nullable Long records) {
-    /** Without the number of records. */
-    public TopicFigures(
-            @Nullable Long sizeBytes,
-            @Nullable Double recordsPerSecond,
-            @Nullable Integer groups,
-            @Nullable Long lagRecords,
-            @Nullable String lagGroup) {
-        this(sizeBytes, recordsPerSecond, groups, lagRecords, lagGroup, null);
-    }
-}
+        @Nullable Long records) {}

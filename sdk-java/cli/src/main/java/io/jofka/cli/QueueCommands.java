@@ -302,7 +302,8 @@ final class QueueCommands {
             @Option(names = "--include-cancelled", description = "Also deliver the records that were cancelled.")
                     boolean includesCancelled) {
         QueueInfo after = queues().reset(
-                        queue, new QueueReset(Times.normalized(to), null, includesCancelled ? Boolean.TRUE : null));
+                        queue,
+                        new QueueReset(Times.normalized(to), null, includesCancelled ? Boolean.TRUE : null, null));
         Optional.ofNullable(after.removed())
                 .ifPresent(removed -> main.warn("the reset has removed " + (after.estimated() == null ? "" : "about ")
                         + NumberFormat.of(removed, "unfinished or dead record")));

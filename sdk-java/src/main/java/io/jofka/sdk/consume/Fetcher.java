@@ -354,7 +354,7 @@ public final class Fetcher implements AutoCloseable {
             throws IOException, InterruptedException {
         List<FetchPosition> positions = fetches.stream()
                 .map(fetch -> new FetchPosition(
-                        fetch.partition().topic(), fetch.partition().partition(), fetch.offset()))
+                        fetch.partition().topic(), fetch.partition().partition(), fetch.offset(), null))
                 .toList();
         HttpRequest request = HttpRequest.of("POST", "/api/v1/records/fetch")
                 .json(Map.of(

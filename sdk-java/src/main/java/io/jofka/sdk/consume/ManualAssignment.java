@@ -116,7 +116,7 @@ public final class ManualAssignment implements PartitionAssignment {
             throw new IllegalStateException("A consumer without a group cannot commit offsets.");
         }
         if (!offsets.isEmpty()) {
-            admin.groups().resetOffsets(group, new OffsetReset(null, null, null, offsets));
+            admin.groups().resetOffsets(group, new OffsetReset(null, null, null, offsets, null, null));
         }
     }
 

@@ -272,7 +272,7 @@ public final class Poller implements AutoCloseable {
             }
             // during an upgrade, the node may be older than the one that has told the ids
             request.accept(offsets.stream()
-                    .map(at -> new FetchPosition(at.topic(), at.partition(), at.offset()))
+                    .map(at -> new FetchPosition(at.topic(), at.partition(), at.offset(), null))
                     .toList());
         }
     }

@@ -38,7 +38,7 @@ class JsonTest {
 
     @Test
     void offsetsKeepAllTheirDigits() {
-        FetchPosition position = new FetchPosition("t", 1, Long.MAX_VALUE - 1);
+        FetchPosition position = new FetchPosition("t", 1, Long.MAX_VALUE - 1, null);
         assertThat(Json.read(Json.write(position), FetchPosition.class), equalTo(position));
     }
 

@@ -317,6 +317,6 @@ public final class NodesResource {
         EffectiveConfig.Source own = name.isEmpty() ? EffectiveConfig.Source.CLUSTER : EffectiveConfig.Source.NODE;
         List<ConfigEntry> entries = TopicViews.configs(configs, own);
         @Nullable String onePage = null;
-        return new ConfigPage(entries, onePage, entries.size());
+        return new ConfigPage(entries, onePage, entries.size(), null);
     }
 }

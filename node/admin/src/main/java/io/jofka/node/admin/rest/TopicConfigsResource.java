@@ -81,6 +81,6 @@ public final class TopicConfigsResource {
     private ConfigPage page(TopicImage topic) {
         List<ConfigEntry> entries = TopicViews.configs(
                 platform.metadata().configs().topic(platform.images().current(), topic), EffectiveConfig.Source.TOPIC);
-        return new ConfigPage(entries, null, entries.size());
+        return new ConfigPage(entries, null, entries.size(), null);
     }
 }

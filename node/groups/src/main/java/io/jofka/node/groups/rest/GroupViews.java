@@ -122,7 +122,7 @@ public record GroupViews(MetadataImages images) {
 
     static GroupOffsetPage page(Paging paging, List<GroupOffset> offsets) {
         Paging.Slice<GroupOffset> slice = paging.byText(offsets, offset -> key(offset.topic(), offset.partition()));
-        return new GroupOffsetPage(slice.items(), slice.nextPageToken().orElse(null), slice.total());
+        return new GroupOffsetPage(slice.items(), slice.nextPageToken().orElse(null), slice.total(), null);
     }
 
     /**

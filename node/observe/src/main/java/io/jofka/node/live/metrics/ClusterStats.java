@@ -136,7 +136,8 @@ public final class ClusterStats implements ClusterMetrics {
         OptionalLong before = lagHistories.before(name, MINUTE);
         return new GroupFigures(
                 now.isPresent() ? now.getAsLong() : null,
-                now.isPresent() && before.isPresent() ? now.getAsLong() - before.getAsLong() : null);
+                now.isPresent() && before.isPresent() ? now.getAsLong() - before.getAsLong() : null,
+                null);
     }
 
     @Override

@@ -73,7 +73,7 @@ class FiguresTest {
         clock.advanceMs(4_000);
         ends(140, 11);
         assertThat(measured(), is(new TopicFigures(2_048L, 10.3, 0, null, null, 151L)));
-        TopicFigures nothing = new TopicFigures(null, null, null, null, null);
+        TopicFigures nothing = new TopicFigures(null, null, null, null, null, null);
         QuietNode alone = new QuietNode(List.of(ORDERS, OFFSETS), 1);
         assertThat("node 2 does not belong to it any more", stats.topic(alone.current(), ORDERS), is(nothing));
         clock.advanceMs(24_000);
@@ -98,7 +98,7 @@ class FiguresTest {
         assertThat("of one group it is not known", unclear.lagRecords() == null, is(true));
         stats.recordLags(one.current());
         assertThat(stats.lags("far"), is(empty()));
-        assertThat(stats.group("near"), is(new GroupFigures(1L, null)));
+        assertThat(stats.group("near"), is(new GroupFigures(1L, null, null)));
     }
 
     @Test
