@@ -22,6 +22,7 @@
   <modules>
     <module>api</module>
     <module>openapi</module>
+    <module>openapi/typescript</module>
     <module>web-console</module>
     <module>sdk-java</module>
     <module>sdk-java/slim</module>
@@ -54,7 +55,8 @@
   </modules>
 
   <properties>
-    <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
+    <!-- tests run too briefly for the C2 compiler -->
+    <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=300m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- true: work on Java alone; the last build of the console is packaged if there is one -->
@@ -112,6 +114,11 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- ./jofka compiles inside Maven, where javac warms up once for all modules -->
     <compiler.fork>true</compiler.fork>
+    <!-- mvn verify runs the quick tests, with as many seeds as ./jofka test -->
+    <seeds.percent>2</seeds.percent>
+    <excluded.tags>slow,extended,scale</excluded.tags>
+    <skipTests>false</skipTests>
+    <npm>npm</npm>
     <!-- the npm script that builds the web console -->
     <console.script>build</console.script>
     <!-- whether npm installs the console's linters, type checker and test tools -->
@@ -264,6 +271,18 @@
                 </target>
               </configuration>
             </execution>
+            <!-- modules with a package.json bind this to a phase -->
+            <execution>
+              <id>npm-test</id>
+              <phase>none</phase>
+              <goals><goal>run</goal></goals>
+              <configuration>
+                <skip>${skipTests}</skip>
+                <target>
+                  <exec executable="${npm}" dir="${basedir}" failonerror="true" failifexecutionfails="false"><arg value="test"/></exec>
+                </target>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
@@ -291,7 +310,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <!-- for IDEs and mvn test; ./jofka test has a runner of its own -->
+            <!-- for IDEs and mvn; ./jofka test has a runner of its own -->
+            <excludedGroups>${excluded.tags}</excludedGroups>
+            <systemPropertyVariables><seeds.percent>${seeds.percent}</seeds.percent></systemPropertyVariables>
             <argLine>-Xmx1g ${test.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
@@ -419,6 +440,7 @@
       <properties>
         <console.script>bundle</console.script>
         <console.tools>false</console.tools>
+        <skipTests>true</skipTests>
       </properties>
       <build>
         <pluginManagement>
@@ -438,6 +460,17 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <id>windows</id>
+      <activation><os><family>windows</family></os></activation>
+      <properties><npm>npm.cmd</npm></properties>
+    </profile>
+    <profile>
+      <!-- a test that is named runs whatever its tags -->
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><excluded.tags>scale</excluded.tags></properties>
     </profile>
     <profile>
       <!-- for ./jofka test, which runs the tests itself -->

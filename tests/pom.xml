@@ -99,4 +99,50 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- the black-box tests with the tag quick, or the classes of -Dit.test -->
+      <id>black-box</id>
+      <activation><property><name>!skipTests</name></property></activation>
+      <properties><included.tags>quick</included.tags></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>native-libraries</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <exec executable="${basedir}/native/build" outputproperty="native.libraries" logError="true" failonerror="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>3.7.0</version>
+            <configuration>
+              <argLine>-Xmx1536m ${test.jvm.options} -Djava.util.logging.config.file=logging.properties</argLine>
+              <environmentVariables><LD_PRELOAD>${native.libraries}</LD_PRELOAD></environmentVariables>
+              <groups>${included.tags}</groups>
+              <includes><include>**/*IT.java</include></includes>
+              <trimStackTrace>false</trimStackTrace>
+              <useModulePath>false</useModulePath>
+            </configuration>
+            <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>named-black-box-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><included.tags>!scale</included.tags></properties>
+    </profile>
+  </profiles>
 </project>

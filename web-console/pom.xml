@@ -30,8 +30,6 @@
             <configuration>
               <skip>${console.skip}</skip>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                <condition property="npm" value="npm.cmd"><os family="windows"/></condition>
-                <property name="npm" value="npm"/>
                 <property environment="env"/>
                 <available property="npm.found" file="${npm}" filepath="${env.PATH}"/>
                 <condition property="npm.missed">
@@ -47,7 +45,7 @@
                 <property name="console.built" location="${project.build.directory}/console/.built"/>
                 <uptodate property="console.fresh" targetfile="${console.built}">
                   <srcfiles dir="${basedir}" includes="src/**,public/**,index.html,package-lock.json,package.json,*.ts,tsconfig*.json"/>
-                  <srcfiles dir="${basedir}/../openapi" includes="openapi.yaml,typescript/src/**,typescript/e2e/**,typescript/types.mjs"/>
+                  <srcfiles dir="${basedir}/../openapi" includes="openapi.yaml"/>
                 </uptodate>
                 <condition property="dev" value="include" else="omit"><istrue value="${console.tools}"/></condition>
                 <condition property="install">
@@ -78,6 +76,7 @@
               </target>
             </configuration>
           </execution>
+          <execution><id>npm-test</id><phase>test</phase></execution>
         </executions>
       </plugin>
     </plugins>

@@ -35,5 +35,5 @@ export default defineConfig(({ command }) => ({
       ].map((path) => [path, { target: node, changeOrigin: true, headers: { origin: node } }]),
     ),
   },
-  test: { include: ['src/**/*.test.ts', '../openapi/typescript/src/*.test.ts'], testTimeout: 60_000 },
+  test: { include: ['src/**/*.test.ts'], testTimeout: 60_000 },
 }));

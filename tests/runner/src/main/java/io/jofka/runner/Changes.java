@@ -46,8 +46,8 @@ record Changes(List<MavenModule> modules, Set<String> tests) {
         if (file.endsWith(".md")) {
             files.addAll(git.testsWith(file + "\""));
             files.addAll(git.testsWith("class PagesIT"));
-        } else if (file.equals("openapi/openapi.yaml") || file.startsWith("openapi/typescript/")) {
-            files.add("web-console/package.json");
+        } else if (file.equals("openapi/openapi.yaml")) {
+            files.addAll(List.of("web-console/package.json", "openapi/typescript/package.json"));
         }
         return files;
     }

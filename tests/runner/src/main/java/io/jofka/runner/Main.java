@@ -73,17 +73,17 @@ public final class Main {
         repeated.keySet().removeAll(List.of("costs", "lanes", "console.required"));
         WorkerCommand command = prepareWorkers(jobs, properties);
         Progress.print("testing " + jobs.size() + " classes");
-        boolean hasConsole = options.tests().isEmpty()
-                && options.suite() != Suite.EXTENDED
-                && selection.modules().contains(project.named(ConsoleTests.MODULE));
-        CompletableFuture<Boolean> console = CompletableFuture.supplyAsync(
-                () -> !hasConsole || ConsoleTests.run(project), task -> new Thread(task).start());
+        List<NpmTests> packages = options.tests().isEmpty() && options.suite() != Suite.EXTENDED
+                ? NpmTests.of(project, selection.modules())
+                : List.of();
+        CompletableFuture<List<NpmTests>> failing = CompletableFuture.supplyAsync(
+                () -> packages.stream().filter(tests -> !tests.run()).toList(), task -> new Thread(task).start());
         Report report = new Report(project, repeated, jobs.size());
         boolean checksCosts = options.measuresCosts() && !options.updatesCosts();
         new TestRun(command, timeout, result -> report.add(checksCosts ? costs.check(result) : result))
                 .run(jobs, lanes);
-        boolean hasConsolePassed = console.join();
-        if (!hasConsole
+        List<NpmTests> failed = failing.join();
+        if (packages.isEmpty()
                 && report.count(Outcome.PASSED) + report.count(Outcome.FAILED) + report.count(Outcome.SKIPPED) == 0) {
             throw new RunFailure(
                     "no test was selected; check the names of methods, and see tests/README.md for the tags");
@@ -97,7 +97,7 @@ public final class Main {
         if (options.coverage()) {
             System.out.println("Coverage: " + new Coverage(project).report(selection.modules()));
         }
-        return summarize(report, hasConsolePassed);
+        return summarize(report, failed);
     }
 
     /** Builds what these jobs need besides their classes. */
@@ -152,12 +152,12 @@ public final class Main {
                 .forEach(Progress::print);
     }
 
-    private boolean summarize(Report report, boolean hasConsolePassed) {
+    private boolean summarize(Report report, List<NpmTests> failed) {
         System.out.print(report.skipped() + report.failures());
         List<String> commands = new ArrayList<>(report.repeatCommands());
-        if (!hasConsolePassed) {
-            System.out.print(ConsoleTests.failure(project));
-            commands.add("./jofka test " + ConsoleTests.MODULE);
+        for (NpmTests tests : failed) {
+            System.out.print(tests.failure());
+            commands.add("./jofka test " + tests.module().name());
         }
         Duration took = Progress.elapsed();
         System.out.printf(
@@ -166,7 +166,7 @@ public final class Main {
                 took.toMinutes(),
                 took.toSecondsPart(),
                 report.count(Outcome.PASSED),
-                report.count(Outcome.FAILED) + (hasConsolePassed ? 0 : 1),
+                report.count(Outcome.FAILED) + failed.size(),
                 report.count(Outcome.SKIPPED));
         if (!commands.isEmpty()) {
             System.out.println("To repeat each failure:");

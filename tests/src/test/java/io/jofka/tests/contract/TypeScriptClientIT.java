@@ -122,14 +122,14 @@ class TypeScriptClientIT {
     void theScenariosCompileWithTheDeclarationsAndPass() throws IOException {
         Files.copy(Path.of(inRoot("openapi/typescript/e2e/scenarios.ts")), project.resolve("scenarios.ts"));
         run(
-                inRoot("web-console/node_modules/.bin/tsc"),
+                inRoot("openapi/typescript/node_modules/.bin/tsc"),
                 "--strict",
                 "--module",
                 "nodenext",
                 "--types",
                 "node",
                 "--typeRoots",
-                inRoot("web-console/node_modules/@types"),
+                inRoot("openapi/typescript/node_modules/@types"),
                 "scenarios.ts");
         run("node", "scenarios.js");
     }
