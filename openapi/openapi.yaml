@@ -4412,17 +4412,18 @@ components:
         otherOrigins: {type: integer, format: int32, description: Dead letters that this request has left out because they came from another topic than the target}
     LoadResult:
       type: object
-      required: [records, format, columns, notes]
+      required: [records, format, columns, notes, noteSuggestions]
       properties:
         records: {type: integer, format: int64, description: "Number of records that were stored, or would be"}
         format: {type: string, description: As it was given or found}
         columns: {type: array, items: {type: string}, description: "The columns of a table, or the members of the first JSON value"}
         notes: {type: array, items: {type: string}, description: What may not be as expected}
+        noteSuggestions: {type: array, items: {type: array, items: {type: string}}, description: "For each note, the parameters that may help, each as name or name=value"}
         preview: {type: array, items: {$ref: '#/components/schemas/LoadSample'}, description: "In a dry run, the first ten records"}
         bytes: {type: integer, format: int64, description: "With part=more, the bytes that the node has taken. Send the others again"}
         lines: {type: integer, format: int64, description: The lines in these bytes}
         problem: {$ref: '#/components/schemas/Problem'}
-      example: {records: 2500, format: csv, columns: [id, total], notes: []}
+      example: {records: 2500, format: csv, columns: [id, total], notes: [], noteSuggestions: []}
     LoadSample:
       type: object
       description: A record before a schema encodes it. Key and value are cut off after 4 KiB.
