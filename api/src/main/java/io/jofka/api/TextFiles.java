@@ -1,11 +1,11 @@
 package io.jofka.api;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -16,13 +16,12 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Reads small text files as editors save them, and explains why a file cannot be used. */
 public final class TextFiles {
     private static final int MAX_BYTES = 256 << 20;
-
-    private static final String NOT_TEXT = "it is binary, or UTF-16 without a byte order mark; save it as UTF-8";
 
     private TextFiles() {}
 
@@ -45,26 +44,28 @@ public final class TextFiles {
 
     /** The text without its byte order mark. */
     public static String decode(byte[] bytes) throws IOException {
-        int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        Charset charset = mark == 0xfffe || mark == 0xfeff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        ByteBuffer content = ByteBuffer.wrap(bytes);
-        try {
-            String text = charset.newDecoder().decode(content).toString();
-            if (text.indexOf(0) >= 0) {
-                throw new IOException(NOT_TEXT);
-            }
-            return text.startsWith("\ufeff") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            if (charset.equals(StandardCharsets.UTF_8)
-                    && IntStream.range(0, bytes.length).anyMatch(i -> bytes[i] == 0)) {
-                throw new IOException(NOT_TEXT, e);
-            }
-            long line = 1
-                    + IntStream.range(0, content.position())
-                            .filter(i -> bytes[i] == '\n')
-                            .count();
-            throw new IOException("line " + line + " is not UTF-8; save the file as UTF-8", e);
+        BOMInputStream in = withoutMark(new ByteArrayInputStream(bytes));
+        Charset charset = Charset.forName(Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
+        ByteBuffer content = ByteBuffer.wrap(in.readAllBytes());
+        CharBuffer chars = CharBuffer.allocate(bytes.length);
+        boolean isValid = !charset.newDecoder().decode(content, chars, true).isError();
+        String text = chars.flip().toString();
+        if (text.indexOf(0) >= 0) {
+            throw new IOException("it is binary, or UTF-16 without a byte order mark; save it as UTF-8");
+        } else if (!isValid) {
+            throw new IOException(
+                    "line " + text.split("\n", -1).length + " is not " + charset + "; save the file as UTF-8");
         }
+        return text;
+    }
+
+    /** Reads the byte order mark of UTF-8 or UTF-16, if there is one. */
+    @SuppressWarnings("exports") // only nodes call it
+    public static BOMInputStream withoutMark(InputStream in) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
     }
 
     /** What is wrong with a file, without its name. Many exceptions of the JDK have only the name as their message. */

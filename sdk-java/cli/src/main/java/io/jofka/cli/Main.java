@@ -165,16 +165,8 @@ final class Main {
         PrintStream out = new PrintStream(new StandardOutput(), false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         Main main = new Main(System.in, out, err);
-        int exit = main.interruption.runWithShutdownHook(() -> main.runTyped(arguments));
+        int exit = main.interruption.runWithShutdownHook(() -> main.run(arguments));
         System.exit(exit);
-    }
-
-    private int runTyped(String[] arguments) {
-        try {
-            return run(Arguments.of(arguments));
-        } catch (IllegalArgumentException e) {
-            return error(e.getMessage(), ExitCode.USAGE);
-        }
     }
 
     /** Runs a command line and returns its exit code. */
@@ -202,6 +194,13 @@ final class Main {
     private int execute(ParseResult parsed) {
         suggestions = new Suggestions(parsed.asCommandLineList().getLast().getCommandSpec());
         try {
+            for (String argument : parsed.expandedArgs()) {
+                // the JVM replaces what it cannot decode
+                Usage.rejectIf(
+                        argument.contains("\ufffd"),
+                        "argument '" + argument
+                                + "' is not in the encoding of the locale; use UTF-8, with LC_ALL=C.UTF-8");
+            }
             Usage.rejectRepeatedNames(parsed);
             boolean isLocal = parsed.hasSubcommand()
                     && parsed.subcommand().commandSpec().name().equals("completion");

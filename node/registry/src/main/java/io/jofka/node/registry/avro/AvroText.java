@@ -117,8 +117,7 @@ final class AvroText {
     }
 
     /** Limits what the library builds: a tree of all tokens, and a copy of the namespace for each name. */
-    private String withinLimits(String saved) throws IOException {
-        String text = saved.startsWith("\uFEFF") ? saved.substring(1) : saved;
+    private String withinLimits(String text) throws IOException {
         long strings = 0;
         int longestName = 0;
         int documents = 0;

@@ -57,12 +57,11 @@ final class ReferenceLoader extends SchemaLoader implements NodeReader {
         return JsonTree.read(bytes, 0, bytes.length);
     }
 
-    /** Without a byte order mark. */
     static byte[] bytes(String text) {
         if (!UTF_8.newEncoder().canEncode(text)) {
             throw new InvalidSchema("The schema has an unpaired surrogate.");
         }
-        return text.substring(text.startsWith("\ufeff") ? 1 : 0).getBytes(UTF_8);
+        return text.getBytes(UTF_8);
     }
 
     /** Announces the next {@code $ref}: references are named as it is written, but the library asks for an address. */

@@ -50,7 +50,7 @@ final class ProtoFiles {
 
     private Linked file(String name, String source, boolean strict) {
         // Parsers, also those of clients, end a comment only at a line feed.
-        String text = source.substring(source.startsWith("\uFEFF") ? 1 : 0).replaceAll("\r(?!\n)", "\n");
+        String text = source.replaceAll("\r(?!\n)", "\n");
         if (text.isBlank()) {
             throw new InvalidSchema("The schema is empty.");
         }
