@@ -1,58 +1,49 @@
 package io.jofka.node.proxy.produce;
 
-/** Finds where the documents of concatenated JSON end. It checks only enough to notice one that was cut off before the next. Not thread-safe. */
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.async.ByteArrayFeeder;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds where the documents of concatenated JSON end. Not thread-safe. */
 final class DocumentEnds {
-    private long depth;
-    private boolean inString;
-    private boolean isEscaped;
-    /** Whether there is text outside all brackets. It ends with its line, so that its error is reported without delay. */
-    private boolean hasStrayText;
+    /** The limit of a document bounds its tokens. The names of clients stay out of the shared symbol table. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
-    /** The last byte outside strings that is no white space; a quote after a string. */
-    private byte previous;
+    /** Null between two documents. */
+    private @Nullable JsonParser unfinished;
 
-    /** Index of the last byte of the current document, or -1. The range continues that of the previous call. */
+    /**
+     * Index of the last byte of the current document, or -1. The range continues that of the previous call. A malformed
+     * document ends with the range that has its error, so that it is reported without delay.
+     */
     int find(byte[] chunk, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (ends(chunk[at])) {
-                depth = 0;
-                inString = false;
-                hasStrayText = false;
-                return at;
+        try {
+            JsonParser parser = unfinished == null ? JSON.createNonBlockingByteArrayParser() : unfinished;
+            unfinished = null;
+            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(chunk, from, to);
+            while (parser.nextToken() != JsonToken.NOT_AVAILABLE) {
+                if (parser.getParsingContext().inRoot()) {
+                    try (parser) {
+                        return to - 1 - parser.releaseBuffered(OutputStream.nullOutputStream());
+                    }
+                }
             }
+            unfinished = parser;
+            return -1;
+        } catch (IOException malformed) {
+            return to - 1;
         }
-        return -1;
-    }
-
-    private boolean ends(byte next) {
-        if (inString) {
-            inString = isEscaped || next != '"';
-            isEscaped = !isEscaped && next == '\\';
-            // no valid string has a line break
-            return next == '\n';
-        }
-        if (next > ' ' || next < 0) {
-            boolean isMisplaced =
-                    previous == '"' ? ":,}]".indexOf(next) < 0 : next == '{' && ":,[".indexOf(previous) < 0;
-            previous = next;
-            if (isMisplaced && depth > 0) {
-                return true;
-            }
-        }
-        switch (next) {
-            case '{', '[' -> depth++;
-            case '}', ']' -> {
-                return --depth <= 0;
-            }
-            case '\n' -> {
-                return depth == 0 && hasStrayText;
-            }
-            case ' ', '\t', '\r' -> {}
-            default -> {
-                inString = next == '"';
-                hasStrayText |= depth == 0;
-            }
-        }
-        return false;
     }
 }

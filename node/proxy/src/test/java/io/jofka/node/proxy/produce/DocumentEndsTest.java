@@ -29,16 +29,18 @@ class DocumentEndsTest {
 
     @Test
     void documentsEndAtTheSamePlacesInChunksOfAnySize() {
-        List<String> documents =
-                List.of("{}", "{\"a\":\"}\\\"{\"}", "\r\n\n {\n\"b\\\\\":[{},[]]\n}", "[1]", "stray\n", "}");
+        List<String> documents = List.of("{}", "{\"a\":\"}\\\"{\"}", "\r\n\n {\n\"b\\\\\":[{},[]]\n}", "[1]", "\"ö\"");
         for (int chunkBytes = 1; chunkBytes < 70; chunkBytes++) {
             assertThat(split(String.join("", documents) + "\n", chunkBytes), is(documents));
         }
     }
 
     @Test
-    void aStringWithoutItsQuoteEndsWithItsLine() {
-        assertThat(split("{\"a\":\"b}\n{}", 100), is(List.of("{\"a\":\"b}\n", "{}")));
+    void aMalformedDocumentEndsAtItsError() {
+        for (String malformed : List.of("{\"a\":\"b}\n", "{\"a\":s", "}")) {
+            assertThat(split(malformed + "{}", 1), is(List.of(malformed, "{}")));
+            assertThat(split("{}" + malformed + "{}", 100), is(List.of("{}", malformed + "{}")));
+        }
     }
 
     @Test
