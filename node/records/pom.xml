@@ -11,6 +11,8 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
   </dependencies>
   <profiles>
     <profile>

@@ -5,24 +5,14 @@ import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.http.HttpRequest;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code produce}. Each is a parameter of the node's operation, which has the rules for all of them. */
 final class LoadOptions {
-    /** How the node names a parameter in a message. */
-    private static final Pattern PARAMETER = Pattern.compile("(?<=^|[ (])\\?(\\w+)(?:=([\\w-]+))?");
-
-    /** The options whose names do not follow from those of their parameters. */
-    private static final Map<String, String> OTHER_NAMES = Map.of(
-            "quotes", "--no-quotes", "encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message");
-
     /** How records are read from the input. */
     enum Format {
         auto,
@@ -228,19 +218,5 @@ final class LoadOptions {
         add.accept("encode", isRaw ? "false" : null);
         add.accept("original", original);
         return query.toString();
-    }
-
-    /** A message of the node with options in place of its parameters. */
-    static String withOptions(String message) {
-        return PARAMETER.matcher(message).replaceAll(found -> {
-            String name = found.group(1);
-            String value = found.group(2);
-            String option = OTHER_NAMES.getOrDefault(
-                    name, "--" + name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
-            if (CommandSpec.forAnnotatedObject(new LoadOptions()).findOption(option) == null) {
-                return "$0";
-            }
-            return value == null || value.equals("true") || value.equals("false") ? option : option + " " + value;
-        });
     }
 }

@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
 
 /** Sends the input of one {@code produce} command to the cluster, and turns its answers into notes and errors. */
 final class LoadRequests {
@@ -107,7 +106,10 @@ final class LoadRequests {
         } catch (JofkaException failed) {
             throw stopped(name, failed, failed.isOutcomeUnknown() && !storesNothing);
         }
-        result.notes().forEach(note -> main.note(name + ": " + LoadOptions.withOptions(note)));
+        for (int i = 0; i < result.notes().size(); i++) {
+            main.note(name + ": " + result.notes().get(i)
+                    + main.suggestions().sentence(result.noteSuggestions().get(i)));
+        }
         stored += storesNothing ? 0 : result.records();
         if (result.problem() != null) {
             throw stopped(name, new ProblemException(result.problem()), false);
@@ -122,22 +124,17 @@ final class LoadRequests {
         Fault fault = cause instanceof ProblemException rejected
                 ? rejected.problem().fault().orElse(Fault.INTERNAL)
                 : Fault.INTERNAL;
-        String detail = cause instanceof ProblemException rejected
-                ? LoadOptions.withOptions(rejected.problem().detail())
-                : "";
+        String detail =
+                cause instanceof ProblemException rejected ? main.suggestions().explain(rejected.problem()) : "";
         boolean isOfInput = fault == Fault.INVALID_BODY || fault == Fault.RECORD_TOO_LARGE;
-        String why = detail.startsWith("Line ")
-                ? detail.replaceFirst("^Line (\\d+):", "line $1 of " + Matcher.quoteReplacement(name) + ":")
-                : isOfInput || fault == Fault.INVALID_RECORD
-                        ? name + ": " + detail
-                        : fault == Fault.INVALID_PARAMETER ? detail : main.errorMessage(cause);
+        String why = isOfInput || fault == Fault.INVALID_RECORD
+                ? name + ": " + detail
+                : fault == Fault.INVALID_PARAMETER ? detail : main.errorMessage(cause);
         if (isUnknown) {
             String advice = canResume
                     ? " To store the rest, repeat the command with --resume " + id
                     : " Some of the records may be stored.";
-            String reason = main.interruption().requested()
-                    ? "The load was interrupted."
-                    : why.replaceFirst(" To store the rest, .*", "");
+            String reason = main.interruption().requested() ? "The load was interrupted." : why;
             return new StoppedException(
                     main.interruption().requested() ? ExitCode.INTERRUPTED : ExitCode.UNKNOWN, reason + advice, cause);
         } else if (stored > 0) {

@@ -52,8 +52,7 @@ record SavedRecords(Main main, Nodes nodes, String query, boolean isCsv, List<St
                 HttpRequest.get("/api/v1/topics/" + HttpRequest.encoded(topic) + "/records/file?" + query + more),
                 problem -> problem.code().equals(Fault.INVALID_RECORD.name()));
         if (!response.isOk()) {
-            throw new StoppedException(
-                    ExitCode.INPUT, LoadOptions.withOptions(response.problem().detail()), null);
+            throw new StoppedException(ExitCode.INPUT, response.problem().detail(), null);
         }
         response.header("Jofka-Missing-Columns").stream()
                 .flatMap(indexes -> Stream.of(indexes.split(",", -1)))

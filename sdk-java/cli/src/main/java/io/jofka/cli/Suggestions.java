@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.fault.Problem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,8 +11,28 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Names the options of a command for the parameters that a node suggests. */
 record Suggestions(CommandSpec command) {
     /** The options whose names do not follow from those of their parameters. */
-    private static final Map<String, String> OTHER_NAMES =
-            Map.of("encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message", "topics", "--topic");
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "quotes",
+            "--no-quotes",
+            "encode",
+            "--raw",
+            "valueSchemaId",
+            "--schema-id",
+            "valueMessage",
+            "--message",
+            "topics",
+            "--topic");
+
+    /** The detail of a problem, or the option and the rule for an invalid parameter, and then what the node suggests. */
+    String explain(Problem problem) {
+        return problem.errors().stream()
+                        .filter(error -> error.pointer().startsWith("?"))
+                        .flatMap(error ->
+                                option(error.pointer().substring(1)).map(name -> name + ": " + error.detail()).stream())
+                        .findFirst()
+                        .orElse(problem.detail())
+                + sentence(problem.suggestions());
+    }
 
     /** A sentence with a space before it, or nothing if the command has no option for any of them. */
     String sentence(List<String> suggestions) {
@@ -21,7 +42,7 @@ record Suggestions(CommandSpec command) {
     }
 
     /** For {@code dateOrder=dmy}, this is {@code --date-order dmy}, and for {@code quotes=false} {@code --no-quotes}. */
-    Optional<String> option(String suggestion) {
+    private Optional<String> option(String suggestion) {
         String[] parts = suggestion.split("=", 2);
         String value = parts.length == 1 ? "" : " " + (parts[1].isEmpty() ? "''" : parts[1]);
         String words = parts[0].replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);

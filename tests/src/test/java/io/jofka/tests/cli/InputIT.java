@@ -45,7 +45,7 @@ class InputIT {
         Commands.Result result =
                 shell.run("{ echo a; head -c 1500000 /dev/zero | tr '\\0' x; echo; echo b; } | jofka produce long; exit"
                         + " ${PIPESTATUS[1]}");
-        assertThat(result.err(), containsString("line 2 of standard input: "));
+        assertThat(result.err(), containsString("standard input: Line 2: "));
         assertThat(result.err(), containsString("The record before it was stored."));
         assertThat(result.exit(), is(6));
     }
@@ -65,6 +65,10 @@ class InputIT {
         shell.run("jofka topic create typed -p 1").orFail();
         shell.run("echo x | LC_ALL=C jofka produce typed -k größe").orFail();
         assertThat(shell.run("jofka consume typed -e -f '%k %K'").orFail(), is("größe 7"));
+
+        Commands.Result latin1 = shell.run("echo x | LC_ALL=C jofka produce typed -k \"$(printf 'gr\\366sse')\"");
+        assertThat(latin1.err(), containsString("is not in the encoding of the locale"));
+        assertThat(latin1.exit(), is(2));
     }
 
     @Test

@@ -72,7 +72,7 @@ class EditedRecordsIT {
                 new EmbeddedCli(node.rest(), folder)
                         .run("produce mixed -f csv DIR/rows.csv")
                         .failed(1),
-                containsString("line 3 of " + file + ": The value fits the messages Charge and Refund"));
+                containsString(file + ": Line 3: The value fits the messages Charge and Refund"));
     }
 
     @Test

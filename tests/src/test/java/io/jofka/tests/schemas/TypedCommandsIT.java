@@ -255,12 +255,12 @@ class TypedCommandsIT {
         write("faults.txt", input);
         assertThat(
                 cli.run("produce faults DIR/faults.txt").failed(1),
-                allOf(containsString("line 6001 of"), containsString("total"), containsString("Nothing was stored")));
+                allOf(containsString("Line 6001: "), containsString("total"), containsString("Nothing was stored")));
         assertThat(
                 cli.feed(input, "produce faults").failed(6), containsString("The 6,000 records before it were stored"));
         assertThat(
                 cli.feed("id,total\na,1.5\n", "produce faults -f csv").failed(1),
-                allOf(containsString("line 2 of"), containsString("total")));
+                allOf(containsString("Line 2: "), containsString("total")));
         assertThat(cli.feed(json("null},{'value':null"), "produce faults").failed(1), containsString("Invalid JSON"));
         assertThat(cli.run("consume faults -e").ok(), is(orders(0, 6_000)));
     }

@@ -59,6 +59,11 @@ public record Problem(
         return new Problem(fault, detail, errors, List.of(parameters), extra, retryAfterSeconds);
     }
 
+    /** Adds a sentence, and {@linkplain #suggest suggests} the parameters that do what it says. */
+    public Problem advise(String sentence, String... parameters) {
+        return detail(detail + (detail.endsWith(".") ? " " : ". ") + sentence).suggest(parameters);
+    }
+
     /** The same problem in other words. */
     public Problem detail(String sentence) {
         return new Problem(fault, sentence, errors, suggestions, extra, retryAfterSeconds);

@@ -134,7 +134,7 @@ final class CellReader {
                                     .matcher(new String(json, start, scanner.position() - start, UTF_8))
                                     .find(),
                             "The member '" + field
-                                    + "' contains a text such as 1.250, but ?decimalSeparator applies only to the members at the top.");
+                                    + "' contains a text such as 1.250, but the given decimal separator applies only to the members at the top.");
                 } else if (isCell) {
                     String text = member(field, RawJson.string(Arrays.copyOfRange(json, start, scanner.position())));
                     boolean isLiteral = (type == Columns.Type.NUMBER || type == Columns.Type.BOOLEAN)
@@ -166,7 +166,8 @@ final class CellReader {
             // a later part would not know that this one has shown what 1.250 means
             InvalidFile.throwIf(
                     NumberCells.readings(text).keySet().equals(Set.of(NumberCells.Separator.COMMA)),
-                    describe(field, text) + " has a decimal comma. In a stream, that needs ?decimalSeparator=comma.");
+                    describe(field, text) + " has a decimal comma. In a stream, the decimal separator must be named.",
+                    "decimalSeparator=comma");
         }
         return read;
     }
@@ -176,8 +177,7 @@ final class CellReader {
         if (given.decimalSeparator() != null && !readings.isEmpty()) {
             String read = readings.get(given.decimalSeparator());
             if (read == null && scan != null) {
-                throw new InvalidFile(
-                        describe(field, cell) + " has another decimal separator than ?decimalSeparator says.");
+                throw new InvalidFile(describe(field, cell) + " has another decimal separator than the given one.");
             }
             return Objects.requireNonNullElse(read, cell);
         }
@@ -186,10 +186,11 @@ final class CellReader {
         return readings.isEmpty()
                 ? cell
                 : choose(field, readings, usual)
-                        .orElseThrow(
-                                () -> new InvalidFile(
-                                        describe(field, cell) + " can be " + either(readings)
-                                                + ", since its separator may be for thousands. Add ?decimalSeparator=point or ?decimalSeparator=comma."));
+                        .orElseThrow(() -> new InvalidFile(
+                                describe(field, cell) + " can be " + either(readings)
+                                        + ", since its separator may be for thousands.",
+                                "decimalSeparator=point",
+                                "decimalSeparator=comma"));
     }
 
     private String time(String field, String cell, TimeCells.Parts parts, Columns.Type type) {
@@ -207,8 +208,10 @@ final class CellReader {
         }
         ZoneId zone = parts.offset().isPresent() ? parts.offset().get() : given.timeZone();
         if (zone == null) {
-            throw new InvalidFile(describe(field, cell)
-                    + " has no offset, so it can be in any zone. Add ?timeZone, such as UTC or Europe/Berlin.");
+            throw new InvalidFile(
+                    describe(field, cell)
+                            + " has no offset, so it can be in any zone. Name the zone, such as UTC or Europe/Berlin.",
+                    "timeZone");
         }
         List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
         if (offsets.size() != 1) {
@@ -227,16 +230,18 @@ final class CellReader {
             return dates.values().iterator().next();
         } else if (given.dateOrder() != null) {
             return Optional.ofNullable(dates.get(given.dateOrder()))
-                    .orElseThrow(() ->
-                            new InvalidFile(describe(field, cell) + " is no date in the order that ?dateOrder says."));
+                    .orElseThrow(() -> new InvalidFile(describe(field, cell) + " is no date in the given order."));
         } else if (parts.hasShortYear()) {
             throw new InvalidFile(
                     describe(field, cell)
-                            + " has a year of two digits, which can be in any century. Add ?dateOrder=dmy, ?dateOrder=mdy or ?dateOrder=ymd to read it as 1930 to 2029.");
+                            + " has a year of two digits, which can be in any century. With a given order of dates, it is read as 1930 to 2029.",
+                    "dateOrder=dmy",
+                    "dateOrder=mdy",
+                    "dateOrder=ymd");
         }
         return choose(field, dates, Optional.empty())
-                .orElseThrow(() -> new InvalidFile(describe(field, cell) + " can be " + either(dates)
-                        + ". Add ?dateOrder=dmy or ?dateOrder=mdy."));
+                .orElseThrow(() -> new InvalidFile(
+                        describe(field, cell) + " can be " + either(dates) + ".", "dateOrder=dmy", "dateOrder=mdy"));
     }
 
     /** @param usual applies if no cell of the file needs or suggests another reading */

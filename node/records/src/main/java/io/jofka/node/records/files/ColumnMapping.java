@@ -1,7 +1,6 @@
 package io.jofka.node.records.files;
 
 import io.jofka.node.rest.Parameters;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.Columns;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +23,7 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
         for (String pair : params.all("rename")) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2 || parts[1].isEmpty() || renames.put(parts[0], parts[1]) != null) {
-                throw ProblemException.parameter(
-                        "rename", "?rename must be COLUMN=FIELD, once for a column; ?drop leaves one out.");
+                throw FileOptions.invalid("rename", "It must be COLUMN=FIELD, once for a column.");
             }
         }
         return new ColumnMapping(renames, params.all("drop"), params.all("null"));
@@ -37,7 +34,7 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
     }
 
     /** The field of each column, or null for one that is dropped. Throws {@link InvalidFile} if the options do not fit the header. */
-    List<@Nullable String> fields(List<String> columns, Columns schema, Consumer<String> notes) {
+    List<@Nullable String> fields(List<String> columns, Columns schema, Notes notes) {
         Stream.concat(renames.keySet().stream(), dropped.stream()).forEach(name -> require(columns, name, ""));
         Set<String> taken = columns.stream()
                 .filter(column -> !dropped.contains(column))
@@ -68,21 +65,21 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
             fields.add(dropped.contains(column) ? null : field);
         }
         if (!matched.isEmpty()) {
-            notes.accept("Some columns get the names of their fields: "
-                    + Parameters.abbreviate(String.join(", ", matched)) + ".");
+            notes.add("Some columns get the names of their fields: " + Parameters.abbreviate(String.join(", ", matched))
+                    + ".");
         }
         return fields;
     }
 
     /** A saved file can have columns that are no members at the top of its values. */
-    private static void requireTopLevel(String column, Columns schema, Consumer<String> notes) {
+    private static void requireTopLevel(String column, Columns schema, Notes notes) {
         String parent = column.replaceFirst("\\..*", "");
         InvalidFile.throwIf(
                 schema.types().containsKey(parent),
                 "The column '" + column + "' is a member of the field '" + parent
-                        + "'. Give that field as JSON in one column, as ?columns=" + parent + " saves it.");
+                        + "'. Give that field as JSON in one column, as it is saved in the column " + parent + ".");
         if (CsvPrinter.PROPERTIES.contains(column)) {
-            notes.accept("The column " + column + " becomes a member of the values; ?drop leaves it out.");
+            notes.add("The column " + column + " becomes a member of the values, unless it is left out.", "drop");
         }
     }
 

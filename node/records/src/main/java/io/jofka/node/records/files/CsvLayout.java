@@ -68,7 +68,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
     }
 
     private static int header(List<CsvRecord> rows) {
-        InvalidFile.throwIf(rows.getFirst().getField(0).startsWith("{\""), "This is JSON: use ?format=values.");
+        InvalidFile.throwIf(rows.getFirst().getField(0).startsWith("{\""), "This is JSON.", "format=values");
         int width = mostFrequentSize(rows, CsvLayout::extent);
         int at = IntStream.range(0, rows.size())
                 .filter(i -> isHeader(rows.get(i), width))
@@ -76,15 +76,18 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
                 .orElse(0);
         CsvRecord header = rows.get(at);
         long line = header.getStartingLineNumber();
-        String advice =
-                ". Give the line of the header with ?headerLine, name the columns with ?columns, or set ?delimiter.";
-        InvalidFile.throwIf(hasNumber(header), "Line " + line + " looks like data, not like a header" + advice);
+        String advice = ". Give the line of the header, the names of the columns, or the separator.";
+        String[] suggestions = {"headerLine", "columns", "delimiter"};
+        InvalidFile.throwIf(
+                hasNumber(header), "Line " + line + " looks like data, not like a header" + advice, suggestions);
         InvalidFile.throwIf(
                 at > 0 && rows.get(at - 1).getStartingLineNumber() == line - 1 && mayBeHeader(rows.get(at - 1), header),
-                "Line " + (line - 1) + " is a title, or a header with fewer cells than the rows" + advice);
+                "Line " + (line - 1) + " is a title, or a header with fewer cells than the rows" + advice,
+                suggestions);
         InvalidFile.throwIf(
                 isSecondHeader(rows.subList(at, rows.size())),
-                "Line " + line + " or the next one may be the header" + advice);
+                "Line " + line + " or the next one may be the header" + advice,
+                suggestions);
         return at;
     }
 

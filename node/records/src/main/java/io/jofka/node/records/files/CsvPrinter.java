@@ -110,7 +110,7 @@ final class CsvPrinter implements RecordPrinter {
             throw new ProblemException(
                     Fault.INVALID_RECORD,
                     "The value at offset " + record.offset() + " of " + contents.topic() + "-" + partition
-                            + " is not JSON, which ?columns needs. The column _value shows any value.");
+                            + " is not JSON, so it has no members for these columns. The column _value shows any value.");
         }
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ final class CsvRecords implements FileRecords {
     private final CsvTable table;
     private final FileOptions options;
     private final CellReader reader;
-    private final Consumer<String> notes;
+    private final Notes notes;
     private final JsonOut out = new JsonOut(256);
 
     /** Null until the header has been read. */
@@ -31,7 +30,7 @@ final class CsvRecords implements FileRecords {
     private boolean isDump;
     private int keyColumn = -1;
 
-    CsvRecords(CsvTable table, FileOptions options, CellReader reader, Consumer<String> notes) {
+    CsvRecords(CsvTable table, FileOptions options, CellReader reader, Notes notes) {
         this.table = table;
         this.options = options;
         this.reader = reader;
@@ -69,7 +68,7 @@ final class CsvRecords implements FileRecords {
             return cells == null ? null : CsvDump.read(cells);
         }
         if (cells.stream().filter(cell -> !cell.isBlank()).limit(1).anyMatch(TOTALS.asMatchPredicate())) {
-            notes.accept(
+            notes.add(
                     "A row begins with a word such as Total. It is stored like the others; remove it if it only adds them up.");
         }
         out.length(0);
@@ -85,8 +84,9 @@ final class CsvRecords implements FileRecords {
                     if (cell.isEmpty()
                             && options.mapping().nulls().isEmpty()
                             && reader.columns().types().containsKey(field)) {
-                        notes.accept(
-                                "Empty cells become empty text, or the default of their field. To store null instead, add ?null with an empty text.");
+                        notes.add(
+                                "Empty cells become empty text, or the default of their field. They can be stored as null instead.",
+                                "null=");
                     }
                     out.string(reader.read(field, cell, table.delimiter() == ','));
                 }
@@ -99,7 +99,7 @@ final class CsvRecords implements FileRecords {
     private @Nullable String text(String cell) {
         String text = CsvCells.unescape(cell);
         if (text.length() < cell.length() && cell.startsWith("'")) {
-            notes.accept(
+            notes.add(
                     "An apostrophe before =, +, - or @ marks text for spreadsheets, and is removed; write two to keep one.");
         }
         return options.mapping().nulls().contains(text) ? null : text;
@@ -108,10 +108,10 @@ final class CsvRecords implements FileRecords {
     private byte @Nullable [] key(String cell) {
         String key = text(cell);
         if (key == null || key.isEmpty()) {
-            notes.accept("Rows with an empty " + options.keyField() + " have no key.");
+            notes.add("Rows with an empty " + options.keyField() + " have no key.");
             return null;
         } else if (SHORTENED.matcher(key).matches()) {
-            notes.accept(
+            notes.add(
                     "Some keys look like 1.23457E+15, as if a spreadsheet has rounded them; different rows may then share a key.");
         }
         return key.getBytes(UTF_8);

@@ -21,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The header and the rows of a CSV or TSV file. Methods throw {@link InvalidFile}. */
@@ -29,11 +28,12 @@ final class CsvTable {
     /** A row after the last one, in ISO 8859-1. The parser accepts a quote that is never closed, which would swallow it. */
     private static final String END = "\u00ef\u00bf\u00bf";
 
-    private static final String QUOTES_ARE_TEXT = " If quotes are text, add ?quotes=false.";
+    private static final String QUOTES_ARE_TEXT = " Quotes can be read as text instead.";
+    private static final String NO_QUOTES = "quotes=false";
 
     private final FileText in;
     private final FileOptions.Table options;
-    private final Consumer<String> notes;
+    private final Notes notes;
     private final CsvLayout layout;
     private final boolean isFenced;
     private final Iterator<CsvRecord> rows;
@@ -41,7 +41,7 @@ final class CsvTable {
     private List<String> header = List.of();
     private long line;
 
-    CsvTable(FileText in, FileOptions.Table options, Consumer<String> notes) {
+    CsvTable(FileText in, FileOptions.Table options, Notes notes) {
         this.in = in;
         this.options = options;
         this.notes = notes;
@@ -86,10 +86,10 @@ final class CsvTable {
         name(cells);
         String columns = Parameters.abbreviate(String.join(", ", names));
         if (line > 1 && options.headerLine() == null) {
-            notes.accept("The header is in line " + line + ", with the columns " + columns
+            notes.add("The header is in line " + line + ", with the columns " + columns
                     + "; the lines above it are skipped.");
         } else if (!layout.hasNumbers() && options.headerLine() == null && !names.equals(CsvDump.COLUMNS)) {
-            notes.accept("The first row is taken for the header, with the columns " + columns + ".");
+            notes.add("The first row is taken for the header, with the columns " + columns + ".");
         }
     }
 
@@ -117,18 +117,20 @@ final class CsvTable {
     List<String> nextRow() throws IOException {
         List<String> cells = nextCells();
         while (header.equals(cells)) {
-            notes.accept("Rows that repeat the header are skipped.");
+            notes.add("Rows that repeat the header are skipped.");
             cells = nextCells();
         }
         if (cells == null || cells.size() == names.size()) {
             return cells;
         } else if (cells.size() < names.size()) {
-            notes.accept("Some rows have fewer cells than the header; the missing ones are empty.");
+            notes.add("Some rows have fewer cells than the header; the missing ones are empty.");
             cells.addAll(Collections.nCopies(names.size() - cells.size(), ""));
         } else if (!cells.stream().skip(names.size()).allMatch(String::isBlank)) {
             throw new InvalidFile(
                     "The row has " + cells.size() + " cells, but there are " + names.size()
-                            + " columns. A cell that contains the separator needs quotes; ?delimiter and ?headerLine say what the table is.");
+                            + " columns. A cell that contains the separator needs quotes. Or the table has another separator or header.",
+                    "delimiter",
+                    "headerLine");
         }
         return cells.subList(0, names.size());
     }
@@ -141,7 +143,7 @@ final class CsvTable {
                 line = row.getStartingLineNumber();
                 in.endRecord();
                 String last = row.getFields().getLast();
-                InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT);
+                InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT, NO_QUOTES);
                 if (line >= layout.headerLine()
                         && CsvLayout.extent(row) > 0
                         && !(row.getFieldCount() == 1
@@ -156,7 +158,7 @@ final class CsvTable {
                 throw (RuntimeException) e.getCause();
             }
             throw new InvalidFile(
-                    "The row is not valid CSV; a quote inside quotes is written twice." + QUOTES_ARE_TEXT);
+                    "The row is not valid CSV; a quote inside quotes is written twice." + QUOTES_ARE_TEXT, NO_QUOTES);
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -169,7 +171,7 @@ final class CsvTable {
                     ? bytes
                     : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
             if (layout.delimiter() == '\t' && cell.contains("\n") && cell.contains("\t")) {
-                notes.accept("A cell in quotes has line breaks and tabs." + QUOTES_ARE_TEXT);
+                notes.add("A cell in quotes has line breaks and tabs." + QUOTES_ARE_TEXT, NO_QUOTES);
             }
             // joined files have byte order marks in the middle
             cell = cells.isEmpty() ? cell.replace("\ufeff", "") : cell;

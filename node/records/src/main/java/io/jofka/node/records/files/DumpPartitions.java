@@ -4,13 +4,12 @@ import io.jofka.api.batch.Partitioner;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.records.produce.TopicTarget;
 import io.jofka.node.records.read.RecordWriter;
-import java.util.function.Consumer;
 
 /**
  * Chooses the partitions of records that come from a dump. They keep their numbers, unless their topic had another number of
  * partitions: then keys have to be where producers will put them.
  */
-record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitions, Consumer<String> notes) {
+record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitions, Notes notes) {
     /** Returns -1 if the key chooses. */
     int of(FileRecord record) {
         int partition = record.partition();
@@ -22,14 +21,17 @@ record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitio
         } else if (repartitions || (source != null && hasOtherCount(source))) {
             return key == null ? partition % count : -1;
         } else if (partition >= count) {
-            throw new InvalidFile(target.topic().name() + " has no partition " + partition
-                    + "; add ?repartition=true to let the keys choose.");
+            throw new InvalidFile(
+                    target.topic().name() + " has no partition " + partition
+                            + ". The keys can choose the partitions instead.",
+                    "repartition=true");
         } else if (source != null
                 && key != null
                 && record.key().kind() == FileRecord.Kind.STORED
                 && Partitioner.forKey(key, count) != partition) {
-            notes.accept(
-                    "Records keep their partitions, but producers would put some keys into others; ?repartition=true lets the keys choose.");
+            notes.add(
+                    "Records keep their partitions, but producers would put some keys into others. The keys can choose instead.",
+                    "repartition=true");
         }
         return partition;
     }

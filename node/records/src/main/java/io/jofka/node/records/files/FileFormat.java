@@ -1,7 +1,6 @@
 package io.jofka.node.records.files;
 
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** How a file holds its records. */
@@ -48,23 +47,24 @@ enum FileFormat {
     }
 
     /** The format of a request that names none: lines, unless that would cut JSON to pieces. Notes what else the file may be. */
-    static FileFormat byDefault(String name, String start, Consumer<String> notes) {
+    static FileFormat byDefault(String name, String start, Notes notes) {
         if (SEVERAL_LINES_OF_JSON
                 .matcher(NO_DATA.matcher(start).replaceFirst(""))
                 .lookingAt()) {
-            notes.accept(
-                    "It is read as JSON, with one record for each value or element; for a dump of records use ?format=json.");
+            notes.add(
+                    "It is read as JSON, with one record for each value or element. A dump of records has a format of its own.",
+                    "format=json");
             return VALUES;
         }
         FileFormat likely = guess(name, start);
         if (likely == CSV) {
-            notes.accept("Each line is stored as it is, also the header; ?format=csv reads rows.");
+            notes.add("Each line is stored as it is, also the header. It can be read as rows instead.", "format=csv");
         } else if (likely == JSON) {
-            notes.accept("Each line is stored as a value; ?format=json restores the records of a dump.");
+            notes.add("Each line is stored as a value. The records of a dump can be restored instead.", "format=json");
         } else if (likely == VALUES
                 && start.strip().startsWith("[")
                 && start.strip().lines().count() == 1) {
-            notes.accept("The array is stored as one record; ?format=values stores its elements.");
+            notes.add("The array is stored as one record. Its elements can be stored instead.", "format=values");
         }
         return LINES;
     }

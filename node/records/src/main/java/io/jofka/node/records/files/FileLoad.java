@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ final class FileLoad {
     private final RecordCompletion completion;
     private final UploadedFile file;
     private final CellReader cells;
-    private final Set<String> notes;
+    private final Notes notes;
     private final List<Sample> preview = new ArrayList<>();
     private @Nullable FileRecords records;
     private List<String> columns = List.of();
@@ -53,7 +52,7 @@ final class FileLoad {
             RecordCompletion completion,
             UploadedFile file,
             FileOptions options,
-            Set<String> notes) {
+            Notes notes) {
         this.request = request;
         this.produce = produce;
         this.completion = completion;
@@ -92,7 +91,9 @@ final class FileLoad {
                 checkRecords(maxRecords);
             }
             return Optional.empty();
-        } catch (InvalidFile | StrictGzip.TrailingData invalid) {
+        } catch (InvalidFile invalid) {
+            return Optional.of(located(invalid.problem()));
+        } catch (StrictGzip.TrailingData invalid) {
             return Optional.of(located(Problem.of(Fault.INVALID_BODY, String.valueOf(invalid.getMessage()))));
         } catch (EOFException | ZipException damaged) {
             return Optional.of(located(Problem.of(Fault.INVALID_BODY, "The compressed data is cut off or damaged.")));
@@ -113,7 +114,7 @@ final class FileLoad {
         for (FileRecord record = all.next(); record != null; record = count < maxRecords ? all.next() : null) {
             if (count > 0 && produce.original().isPresent()) {
                 count = 0;
-                throw new InvalidFile("This is a second record, but ?original is for the edit of one.");
+                throw new InvalidFile("This is a second record, but the edit of a stored record has only one.");
             }
             FileRecord.Part value = value(record, cells);
             RecordFields fields = completion.fields(record, value);
@@ -128,34 +129,38 @@ final class FileLoad {
         }
         columns = all.columns();
         produce.olderSchema()
-                .ifPresent(id -> notes.add("Some records get the types and defaults of the older schema " + id
-                        + ", as they did before the schema changed; ?valueSchemaId selects another one."));
+                .ifPresent(id -> notes.add(
+                        "Some records get the types and defaults of the older schema " + id
+                                + ", as they did before the schema changed. Another one can be selected.",
+                        "valueSchemaId"));
     }
 
     private void prepare(RecordFields fields, FileRecord.Part value) {
         try {
             produce.prepare(fields);
         } catch (ProblemException rejected) {
-            Problem problem = rejected.problem();
-
-            boolean isAboutValue = problem.detail().startsWith("Invalid value");
-            String advice = !isAboutValue
-                    ? ""
-                    : switch (value.kind()) {
-                        case STORED -> " A dump is stored byte for byte; ?format=values encodes plain JSON.";
-                        case ROW ->
-                            problem.detail().contains("Unknown field")
-                                    ? " ?drop leaves a column out, and ?rename gives it another name."
-                                    : " ?null names a text that stands for no value. Remove rows that are no records, such as totals.";
-                        case TEXT, PLAIN, DECODED -> completion.adviceWithoutSchema();
-                    };
-            throw new ProblemException(Problem.of(
-                    problem.fault(),
-                    problem.detail()
-                                    .replaceAll("\\bvalue(SchemaId|Message)\\b", "?$0")
-                                    .replaceFirst("\\.?$", ".")
-                            + advice));
+            throw new ProblemException(withAdvice(rejected.problem(), value.kind()));
         }
+    }
+
+    private Problem withAdvice(Problem problem, FileRecord.Kind kind) {
+        String pointer =
+                problem.errors().isEmpty() ? "" : problem.errors().getFirst().pointer();
+        if (!pointer.startsWith("/value") || !problem.suggestions().isEmpty()) {
+            return problem;
+        }
+        String[] path = pointer.split("/", -1);
+        return switch (kind) {
+            case STORED ->
+                problem.advise("A dump is stored byte for byte; only plain JSON values are encoded.", "format=values");
+            case ROW ->
+                path.length > 2 && !cells.columns().types().containsKey(path[2])
+                        ? problem.advise("Leave the column out, or give it another name.", "drop", "rename")
+                        : problem.advise(
+                                "Remove rows that are no records, such as totals, or name the text that stands for no value.",
+                                "null");
+            case TEXT, PLAIN, DECODED -> completion.withAdviceToSkipSchema(problem);
+        };
     }
 
     private static @Nullable String text(byte @Nullable [] bytes) {
@@ -169,7 +174,8 @@ final class FileLoad {
         if (line > 0) {
             members.put("line", line);
         }
-        return Problem.of(problem.fault(), (line > 0 ? "Line " + line + ": " : "") + problem.detail())
+        return problem.detail((line > 0 ? "Line " + line + ": " : "") + problem.detail())
+                .errors(List.of())
                 .extra(members);
     }
 
@@ -215,7 +221,10 @@ final class FileLoad {
                 .ascii(",\"format\":")
                 .string(format());
         strings(out.ascii(",\"columns\":"), columns());
-        strings(out.ascii(",\"notes\":"), notes);
+        strings(out.ascii(",\"notes\":"), notes.suggestionsByNote().keySet());
+        int start = out.ascii(",\"noteSuggestions\":[").length();
+        notes.suggestionsByNote().values().forEach(each -> strings(out.ascii(out.length() > start ? "," : ""), each));
+        out.raw(']');
         for (int i = 0; withPreview && i < preview.size(); i++) {
             Sample sample = preview.get(i);
             out.ascii(i == 0 ? ",\"preview\":[" : ",").ascii("{\"line\":").number(sample.line());

@@ -111,7 +111,7 @@ record FileOptions(
         try {
             return params.text(name).map(parser).orElse(null);
         } catch (IllegalArgumentException | DateTimeException unknown) {
-            throw ProblemException.parameter(name, "?" + name + " must be " + expected + ".");
+            throw invalid(name, "It must be " + expected + ".");
         }
     }
 
@@ -122,17 +122,18 @@ record FileOptions(
                 params,
                 "keySeparator",
                 format != FileFormat.LINES,
-                "is only for ?format=lines; ?keyField names a column or a member");
+                "is only for the format lines; other formats have the key in a column or member",
+                "keyField");
         rejectIf(params, "keySeparator", params.text("keySeparator").orElse("").isEmpty(), "must not be empty");
         rejectIf(
                 params,
                 "keyField",
                 !format.isTable() && format != FileFormat.VALUES,
-                "is only for ?format=csv, tsv and values");
-        OF_TABLES.forEach(name -> rejectIf(params, name, !format.isTable(), "is only for ?format=csv and tsv"));
+                "is only for the formats csv, tsv and values");
+        OF_TABLES.forEach(name -> rejectIf(params, name, !format.isTable(), "is only for the formats csv and tsv"));
         OF_CELLS.forEach(name ->
-                rejectIf(params, name, isDump || format == FileFormat.WHOLE, "is not for ?format=json and whole"));
-        rejectIf(params, "delimiter", format != FileFormat.CSV, "is only for ?format=csv");
+                rejectIf(params, name, isDump || format == FileFormat.WHOLE, "is not for the formats json and whole"));
+        rejectIf(params, "delimiter", format != FileFormat.CSV, "is only for the format csv");
         rejectIf(
                 params,
                 "delimiter",
@@ -142,32 +143,38 @@ record FileOptions(
                 params,
                 "columns",
                 params.has("headerLine"),
-                "is for files without a header, so it excludes ?headerLine");
+                "is for files without a header, so it excludes a header line");
         rejectIf(
                 params,
                 "encoding",
                 format == FileFormat.WHOLE,
-                "is not for ?format=whole, which stores the bytes unchanged");
-        rejectIf(params, "key", hasKeys, "is for records without keys, so it excludes ?keySeparator and ?keyField");
+                "is not for the format whole, which stores the bytes unchanged");
+        rejectIf(params, "key", hasKeys, "is for records without keys, so it excludes a key separator and a key field");
         rejectIf(
                 params,
                 "tombstones",
                 format.isTable() || format == FileFormat.VALUES,
-                "is only for ?format=lines, json and whole");
+                "is only for the formats lines, json and whole");
         rejectIf(
                 params,
                 "repartition",
                 params.has("partition") || hasKeys || (!isDump && format != FileFormat.CSV),
-                "is only for dumps, with ?format=json or csv, and excludes ?partition and ?keyField");
+                "is only for dumps, in the formats json and csv, and excludes a partition and a key field");
         Stream.of("valueSchemaId", "valueMessage", "original")
                 .forEach(name -> rejectIf(
-                        params, name, isDump, "is not for ?format=json, whose records have their own schemas"));
-        rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for ?dryRun");
+                        params, name, isDump, "is not for the format json, whose records have their own schemas"));
+        rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for a dry run", "dryRun=true");
     }
 
-    private static void rejectIf(Parameters params, String name, boolean isWrong, String rule) {
+    private static void rejectIf(Parameters params, String name, boolean isWrong, String rule, String... suggestions) {
         if (isWrong && params.has(name)) {
-            throw ProblemException.parameter(name, "?" + name + " " + rule + ".");
+            throw invalid(name, "It " + rule + ".").suggest(suggestions);
         }
+    }
+
+    /** Only the detail has the name, so that a client can show the rule beside its own option or control. */
+    static ProblemException invalid(String name, String rule) {
+        return new ProblemException(
+                ProblemException.parameter(name, rule).problem().detail("Invalid parameter '" + name + "': " + rule));
     }
 }

@@ -1,7 +1,9 @@
 package io.jofka.node.records.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.api.TextFiles;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.rest.data.exchange.StrictGzip;
 import java.io.ByteArrayInputStream;
@@ -9,23 +11,24 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Reader;
 import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a file: unpacks gzip, converts to UTF-8, and recognizes what is no text. Not thread-safe. */
 final class FileText extends InputStream {
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final String WHOLE = "store it as one record with ?format=whole.";
+    private static final String WHOLE = "store it as one record.";
+    private static final String AS_WHOLE = "format=whole";
     private static final String UNPACK = "unpack it first, or " + WHOLE;
+    private static final String CONVERT = "convert it to CSV or JSON, or " + WHOLE;
     private static final String SHEET = "save a spreadsheet as CSV, unpack an archive, or " + WHOLE;
 
     /** How files begin, in ISO 8859-1, and what to do with them. */
@@ -36,9 +39,9 @@ final class FileText extends InputStream {
             "BZh91AY", "compressed with bzip2: " + UNPACK,
             "\u00fd7zXZ", "compressed with xz: " + UNPACK,
             "\4\"M\30", "compressed with lz4: " + UNPACK,
-            "PAR1\25", "a Parquet file: convert it to CSV or JSON.",
-            "Obj\1", "an Avro file: convert it to CSV or JSON.",
-            "SQLite format 3\0", "a database: export it as CSV or JSON.",
+            "PAR1\25", "a Parquet file: " + CONVERT,
+            "Obj\1", "an Avro file: " + CONVERT,
+            "SQLite format 3\0", "a database: " + CONVERT,
             "%PDF-", "a PDF document: " + WHOLE);
 
     private static final int TAR_MARK = 257;
@@ -46,6 +49,7 @@ final class FileText extends InputStream {
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private final LongConsumer onGrowth;
     private InputStream in;
+    private @Nullable Charset charset;
     private int at;
     private int end;
     private long recordBytes;
@@ -71,15 +75,23 @@ final class FileText extends InputStream {
         if (isStart && sample().startsWith("\37\u008b")) {
             restart(new StrictGzip(rest(), BUFFER_BYTES));
         }
-        String start = isStart ? sample() : "";
-        Charset charset = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff")
-                ? StandardCharsets.UTF_16
-                : encoding;
-        if (start.startsWith("\u00ef\u00bb\u00bf")) {
-            at = 3;
-        } else if (charset != null) {
-            restart(new Transcoded(new InputStreamReader(rest(), charset.newDecoder()), charset));
+        charset = encoding;
+        InputStream text = rest();
+        if (isStart) {
+            BOMInputStream marked = TextFiles.withoutMark(text);
+            // UTF-8 is checked with each record, whose line the error can name
+            charset = marked.hasBOM(ByteOrderMark.UTF_8)
+                    ? null
+                    : marked.hasBOM() ? Charset.forName(marked.getBOMCharsetName()) : encoding;
+            text = marked;
         }
+        restart(
+                charset == null
+                        ? text
+                        : ReaderInputStream.builder()
+                                .setReader(new InputStreamReader(text, charset.newDecoder()))
+                                .setCharset(UTF_8)
+                                .get());
     }
 
     private InputStream rest() {
@@ -95,18 +107,21 @@ final class FileText extends InputStream {
     /** Throws if the content is of a known binary kind or, unless bytes are expected, does not look like text. */
     void requireText(boolean allowsBytes) {
         String start = sample();
-        BINARY.forEach((mark, advice) -> InvalidFile.throwIf(start.startsWith(mark), "It is " + advice));
-        InvalidFile.throwIf(start.startsWith("ustar", TAR_MARK), "It is a tar archive: " + UNPACK);
+        BINARY.forEach((mark, advice) -> InvalidFile.throwIf(start.startsWith(mark), "It is " + advice, AS_WHOLE));
+        InvalidFile.throwIf(start.startsWith("ustar", TAR_MARK), "It is a tar archive: " + UNPACK, AS_WHOLE);
         if (start.matches("(?s)([^\0]\0){2}.*|(\0[^\0]){2}.*")) {
-            throw new InvalidFile("It is UTF-16 without a byte order mark: add ?encoding="
-                    + (start.charAt(0) == 0 ? "UTF-16BE." : "UTF-16LE."));
+            throw new InvalidFile(
+                    "It is UTF-16 without a byte order mark, so its encoding must be named.",
+                    start.charAt(0) == 0 ? "encoding=UTF-16BE" : "encoding=UTF-16LE");
         }
         long controls = start.chars()
                 .filter(c -> c < ' ' && "\t\n\r\f\33".indexOf(c) < 0)
                 .count();
         InvalidFile.throwIf(
                 !allowsBytes && controls > 1 && controls * 50 > start.length() && !Utf8.isValid(buffer, at, end),
-                "It is binary: cut it at line feeds with ?format=lines, or " + WHOLE);
+                "It is binary: cut it at line feeds, or " + WHOLE,
+                "format=lines",
+                AS_WHOLE);
     }
 
     /** Says that the reader no longer holds what it has read. */
@@ -117,7 +132,11 @@ final class FileText extends InputStream {
     private boolean fill() throws IOException {
         at = 0;
         end = 0;
-        end = in.readNBytes(buffer, 0, buffer.length);
+        try {
+            end = in.readNBytes(buffer, 0, buffer.length);
+        } catch (CharacterCodingException e) {
+            throw new InvalidFile("It is not valid " + charset + ".");
+        }
         recordBytes += end;
         onGrowth.accept(recordBytes);
         return end > 0;
@@ -157,56 +176,10 @@ final class FileText extends InputStream {
         if (!Utf8.isValid(bytes, 0, bytes.length)) {
             int wrong = Utf8.faultAt(bytes, 0, bytes.length);
             throw new InvalidFile(
-                    "Byte %d (0x%02x) is not UTF-8. Name the encoding, for example with ?encoding=windows-1252."
-                            .formatted(wrong + 1, bytes[wrong]));
+                    "Byte %d (0x%02x) is not UTF-8. Name the encoding; spreadsheets often save windows-1252."
+                            .formatted(wrong + 1, bytes[wrong]),
+                    "encoding=windows-1252");
         }
         return bytes;
-    }
-
-    /** Text as UTF-8. */
-    private static final class Transcoded extends InputStream {
-        private final Reader text;
-        private final Charset charset;
-        private final char[] chars = new char[8_192];
-        private ByteBuffer pending = ByteBuffer.allocate(0);
-
-        Transcoded(Reader text, Charset charset) {
-            this.text = text;
-            this.charset = charset;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] bytes, int from, int length) throws IOException {
-            if (!pending.hasRemaining() && !fill()) {
-                return -1;
-            }
-            int count = Math.min(length, pending.remaining());
-            pending.get(bytes, from, count);
-            return count;
-        }
-
-        private boolean fill() throws IOException {
-            try {
-                int count = text.read(chars, 0, chars.length - 1);
-                if (count > 0 && Character.isHighSurrogate(chars[count - 1])) {
-                    chars[count++] = (char) text.read();
-                }
-                pending = StandardCharsets.UTF_8.encode(CharBuffer.wrap(chars, 0, Math.max(0, count)));
-                return count > 0;
-            } catch (CharacterCodingException e) {
-                throw new InvalidFile("It is not valid " + charset + ".");
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            text.close();
-        }
     }
 }

@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -25,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Whole records as JSON, as {@link JsonPrinter}, the reads of REST and {@code kcat -J} print them. */
 final class JsonDump implements FileRecords {
-    private static final String AS_VALUES = "to store each one as a value, use ?format=values.";
+    private static final String AS_VALUES = "each one can be stored as a value instead.";
+    private static final String VALUES = "format=values";
     private static final List<String> MEMBERS = List.of(
             "key",
             "keyBase64",
@@ -47,12 +47,12 @@ final class JsonDump implements FileRecords {
             List.of("key", "payload", "headers", "partition", "ts", "tstype", "broker", "topic", "offset");
 
     private final JsonSplitter texts;
-    private final Consumer<String> notes;
+    private final Notes notes;
 
     /** The records of a page that is being read. */
     private final Deque<byte[]> page = new ArrayDeque<>();
 
-    JsonDump(JsonSplitter texts, Consumer<String> notes) {
+    JsonDump(JsonSplitter texts, Notes notes) {
         this.texts = texts;
         this.notes = notes;
     }
@@ -66,7 +66,7 @@ final class JsonDump implements FileRecords {
             } else if (!Utf8.isValid(json, 0, json.length) && new String(json, ISO_8859_1).contains("\"payload\":")) {
                 return ofBinary(json);
             }
-            Map<String, byte[]> members = object(json);
+            Map<String, byte[]> members = object(RawJson.value(json));
             if (!members.containsKey("records") && !members.containsKey("cursor")) {
                 return record(members);
             }
@@ -78,11 +78,12 @@ final class JsonDump implements FileRecords {
         byte[] records = members.getOrDefault("records", new byte[] {'[', ']'});
         InvalidFile.throwIf(
                 records[0] != '[' || Stream.of("records", "atEnd", "problem").noneMatch(members::containsKey),
-                "This is neither a record nor a page of records; " + AS_VALUES);
+                "This is neither a record nor a page of records; " + AS_VALUES,
+                VALUES);
         if (members.containsKey("problem")
                 || members.containsKey("unavailable")
                 || members.getOrDefault("atEnd", records)[0] == 'f') {
-            notes.accept("The dump ends before the end of its topic.");
+            notes.add("The dump ends before the end of its topic.");
         }
         page.addAll(RawJson.items(records));
     }
@@ -108,7 +109,8 @@ final class JsonDump implements FileRecords {
 
     private static Map<String, byte[]> object(byte[] json) {
         Map<String, byte[]> members = RawJson.members(json);
-        InvalidFile.throwIf(json[0] != '{', "Expected JSON objects such as {\"key\":\"a\",\"value\":1}; " + AS_VALUES);
+        InvalidFile.throwIf(
+                json[0] != '{', "Expected JSON objects such as {\"key\":\"a\",\"value\":1}; " + AS_VALUES, VALUES);
         return members;
     }
 
@@ -117,7 +119,7 @@ final class JsonDump implements FileRecords {
                 members.containsKey("valueTruncated") || members.containsKey("unreadable"),
                 "The dump does not have the whole record.");
         boolean isOfKcat = members.containsKey("payload") && members.containsKey("offset");
-        requireKnown(members, isOfKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES);
+        requireKnown(members, isOfKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES, VALUES);
         byte[] topic = members.get("topic");
         return new FileRecord(
                 part(members, "key"),
@@ -138,11 +140,14 @@ final class JsonDump implements FileRecords {
                         json, FileRecord.Kind.DECODED, schemaId, message == null ? null : RawJson.string(message));
     }
 
-    private static void requireKnown(Map<String, byte[]> members, List<String> known, String what, String advice) {
+    private static void requireKnown(
+            Map<String, byte[]> members, List<String> known, String what, String advice, String... suggestions) {
         for (String name : members.keySet()) {
             if (!known.contains(name)) {
-                throw new InvalidFile("Unknown member '" + Parameters.abbreviate(name) + "'; " + what + " can have "
-                        + String.join(", ", known) + advice);
+                throw new InvalidFile(
+                        "Unknown member '" + Parameters.abbreviate(name) + "'; " + what + " can have "
+                                + String.join(", ", known) + advice,
+                        suggestions);
             }
         }
     }

@@ -1,34 +1,41 @@
 package io.jofka.node.records.files;
 
-import io.jofka.node.rest.data.json.JsonOut;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.jofka.api.json.Utf8;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts a text into JSON values: those that follow each other, on one line or several, and the elements of arrays among
- * them. It finds only their ends and leaves out comments; the caller parses them.
+ * them. The parser reads one character for each byte, so its offsets are those of bytes, and a value keeps its bytes.
  */
 final class JsonSplitter {
-    private static final String NOT_CLOSED = "The array is not closed; the file may be cut off.";
-
     private final FileText in;
-    private final JsonOut text = new JsonOut(256);
+    private final JsonParser parser;
 
-    /** A byte that was read but belongs to what follows; 0 for none. */
-    private int ahead;
+    /** What the parser has read, from the offset {@link #heldFrom} on. */
+    private final StringBuilder held = new StringBuilder();
 
+    private long heldFrom;
+    private long taken;
     private long lines;
     private long line;
     private long wholeLines;
-    private boolean isInArray;
-    private boolean isFirst;
     private boolean isAtEnd;
-    private int arrays;
+    private boolean followsArray;
+    private boolean hasArray;
 
-    JsonSplitter(FileText in, long firstLine) {
+    JsonSplitter(FileText in, long firstLine) throws IOException {
         this.in = in;
         this.lines = firstLine;
+        this.parser = RawJson.LENIENT.createParser(new Source());
     }
 
     /** The number of lines at the start of a text that end between two values, outside an array. Empty if it has an error. */
@@ -38,7 +45,7 @@ final class JsonSplitter {
             byte[] value;
             do {
                 value = values.next();
-            } while (value != null && values.arrays == 0);
+            } while (value != null && !values.hasArray);
         } catch (InvalidFile invalid) {
             if (!values.isAtEnd) {
                 return OptionalLong.empty();
@@ -54,110 +61,120 @@ final class JsonSplitter {
 
     /** Whether the last value follows an array that has ended. */
     boolean followsArray() {
-        return arrays > (isInArray ? 1 : 0);
+        return followsArray;
     }
 
-    /** Null at the end. */
+    /** The next value as it is written, with its comments and trailing commas. Null at the end. */
     byte @Nullable [] next() throws IOException {
         in.endRecord();
-        while (true) {
-            int b = nextVisible();
-            if (isInArray && b == ']') {
-                isInArray = false;
-            } else if (!isInArray && b == '[') {
-                isInArray = true;
-                isFirst = true;
-                arrays++;
-            } else if (!isInArray) {
-                return b < 0 ? null : value(b);
-            } else if (isFirst || b < 0) {
-                isFirst = false;
-                return value(b);
-            } else {
-                InvalidFile.throwIf(b != ',', "A comma is missing between two elements of the array.");
-                b = nextVisible();
-                if (b != ']') {
-                    return value(b);
-                }
-                isInArray = false;
-            }
+        JsonToken first = nextToken();
+        while (first == JsonToken.END_ARRAY
+                || (first == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1)) {
+            hasArray = true;
+            followsArray |= first == JsonToken.END_ARRAY;
+            first = nextToken();
         }
+        if (first == null) {
+            return null;
+        }
+        try {
+            parser.skipChildren().finishToken();
+        } catch (JsonProcessingException invalid) {
+            InvalidFile.throwIf(isAtEnd, "The value is not closed; the file may be cut off.");
+            // the scanner says what is wrong
+            throw new InvalidFile("Invalid JSON: " + RawJson.quote(RawJson.value(rest())));
+        }
+        // the parser reads past a number
+        return take(
+                first.isNumeric()
+                        ? taken + parser.getTextLength()
+                        : parser.currentLocation().getCharOffset());
     }
 
-    private int read() throws IOException {
-        int b = ahead == 0 ? in.read() : ahead;
-        lines += ahead == 0 && b == '\n' ? 1 : 0;
-        isAtEnd = b < 0;
-        ahead = 0;
-        return b;
+    /** Outside the values. */
+    private @Nullable JsonToken nextToken() throws IOException {
+        JsonToken token;
+        try {
+            token = parser.nextToken();
+        } catch (JsonProcessingException invalid) {
+            skipTo(invalid.getLocation() == null ? taken : invalid.getLocation().getCharOffset());
+            throw new InvalidFile(
+                    parser.getParsingContext().inRoot()
+                            ? "Invalid JSON: expected a value, such as an object in braces or a string in double quotes."
+                            : isAtEnd
+                                    ? "The array is not closed; the file may be cut off."
+                                    : "Invalid JSON: expected a value, with one comma between two elements of the array.");
+        }
+        long linesBefore = lines;
+        skipTo(
+                token == null
+                        ? heldFrom + held.length()
+                        : parser.currentTokenLocation().getCharOffset());
+        wholeLines = lines > linesBefore && !hasArray ? lines : wholeLines;
+        return token;
     }
 
-    /** Outside strings. Of a comment or of a fence of Markdown, only the line feed is left. */
-    private int readData() throws IOException {
-        int first = read();
-        if (first != '/' && first != '`') {
-            return first;
-        }
-        int b = read();
-        InvalidFile.throwIf(
-                b != first || (first == '`' && read() != '`'),
-                "JSON has no " + (char) first + " outside strings. A comment begins with //.");
-        while (b >= 0 && b != '\n') {
-            b = read();
-        }
-        return b;
-    }
-
-    /** Skips white space, and the byte order marks of files that were joined. */
-    private int nextVisible() throws IOException {
-        int b = readData();
-        while ((b >= 0 && b <= ' ') || (b == 0xef && read() == 0xbb && read() == 0xbf)) {
-            wholeLines = b == '\n' && arrays == 0 ? lines : wholeLines;
-            b = readData();
+    private void skipTo(long offset) {
+        for (; taken < offset; taken++) {
+            lines += held.charAt((int) (taken - heldFrom)) == '\n' ? 1 : 0;
         }
         line = lines;
-        return b;
     }
 
-    private byte[] value(int first) throws IOException {
-        InvalidFile.throwIf(first < 0, NOT_CLOSED);
-        InvalidFile.throwIf(first == ',' || first == ']', "There is a comma without a value after it or before it.");
-        text.length(0);
-        int depth = 0;
-        int last = 0;
-        for (int b = first; depth > 0 || (b > ' ' && b != ',' && b != ']'); b = readData()) {
-            InvalidFile.throwIf(
-                    b < 0 || (b == '{' && depth > 0 && "[,:".indexOf(last) < 0),
-                    "The value is not closed, or lacks a comma.");
-            text.raw((byte) b);
-            depth += b == '{' || b == '[' ? 1 : b == '}' || b == ']' ? -1 : 0;
-            last = b > ' ' ? b : last;
-            if (b == '"') {
-                string();
-            }
-            if (depth <= 0 && (b == '"' || b == '}' || b == ']')) {
-                break;
-            }
-            if (depth == 0) {
-                ahead = readData();
-                if (ahead <= ' ' || ahead == ',' || ahead == ']') {
-                    break;
-                }
-            }
+    private byte[] take(long end) {
+        String text = held.substring((int) (taken - heldFrom), (int) (end - heldFrom));
+        for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {
+            lines++;
         }
-        return RawJson.bytes(text);
+        taken = end;
+        return text.getBytes(ISO_8859_1);
     }
 
-    private void string() throws IOException {
-        boolean isEscaped = false;
-        while (true) {
-            int b = read();
-            InvalidFile.throwIf(b < 0 || b == '\n', "A string is not closed.");
-            text.raw((byte) b);
-            if (b == '"' && !isEscaped) {
-                return;
+    private byte[] rest() {
+        byte[] rest = take(heldFrom + held.length());
+        return Arrays.copyOf(rest, Utf8.wholeCharacters(rest, 0, rest.length));
+    }
+
+    /** Holds what it reads. No string spans lines, so up to the first quote of a line it can replace what the parser does not know. */
+    private final class Source extends InputStreamReader {
+        private boolean followsQuote;
+        private char previous;
+
+        Source() {
+            super(in, ISO_8859_1);
+        }
+
+        @Override
+        public int read(char[] chars, int from, int length) throws IOException {
+            int half = from + length - length / 2;
+            int count = super.read(chars, half, length / 2);
+            int end = from;
+            for (int at = half; at < half + count; at++) {
+                char c = chars[at];
+                if (followsQuote ? c == '\n' : c == '"') {
+                    followsQuote = !followsQuote;
+                } else if (!followsQuote && c != ' ') {
+                    if (c == '/' && Character.isDigit(end > from ? chars[end - 1] : previous)) {
+                        // a number at the top needs a space before a comment
+                        chars[end++] = ' ';
+                    }
+                    c = replacement(c);
+                }
+                chars[end++] = c;
             }
-            isEscaped = b == '\\' && !isEscaped;
+            isAtEnd = count < 0;
+            previous = isAtEnd ? previous : chars[end - 1];
+            held.delete(0, (int) (taken - heldFrom)).append(chars, from, end - from);
+            heldFrom = taken;
+            return isAtEnd ? -1 : end - from;
+        }
+
+        /** The fence of Markdown becomes a comment. Control characters and the byte order marks of joined files become spaces. */
+        private static char replacement(char c) {
+            boolean isBlank = c < ' '
+                    ? c != '\t' && c != '\n' && c != '\r'
+                    : c > '~' && LineRecords.BYTE_ORDER_MARK.indexOf(c) >= 0;
+            return c == '`' ? '/' : isBlank ? ' ' : c;
         }
     }
 }

@@ -23,7 +23,9 @@ final class JsonValues implements FileRecords {
             return null;
         }
         InvalidFile.throwIf(
-                texts.followsArray(), "More follows the array; for one array in each line, use ?format=lines.");
+                texts.followsArray(),
+                "More follows the array. A file with one array in each line is read as lines.",
+                "format=lines");
         byte[] json = RawJson.value(text);
         if (columns == null) {
             columns = List.copyOf(RawJson.members(json).keySet());

@@ -5,15 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.json.Utf8;
 import java.io.IOException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One record for each line, without its LF or CR LF. Keys must be UTF-8; values are taken byte for byte. */
 final class LineRecords implements FileRecords {
-    private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+    static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
     private final FileText in;
-    private final Consumer<String> notes;
+    private final Notes notes;
     private final boolean skipsBlanks;
     private final boolean skipsComments;
 
@@ -25,7 +24,7 @@ final class LineRecords implements FileRecords {
     private boolean hasNotedQuotes;
 
     /** @param needsJson whether a blank line or a comment cannot be a value */
-    LineRecords(FileText in, @Nullable String separator, boolean needsJson, long firstLine, Consumer<String> notes) {
+    LineRecords(FileText in, @Nullable String separator, boolean needsJson, long firstLine, Notes notes) {
         this.in = in;
         this.separator = separator == null ? null : new String(separator.getBytes(UTF_8), ISO_8859_1);
         this.skipsBlanks = needsJson || separator != null;
@@ -45,7 +44,7 @@ final class LineRecords implements FileRecords {
             } else if (text.endsWith("\n")) {
                 text = text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
             } else if (line == 1 && text.contains("\r")) {
-                notes.accept("It is one line: it has carriage returns (CR) but no line feeds (LF).");
+                notes.add("It is one line: it has carriage returns (CR) but no line feeds (LF).");
             }
             // joined files have byte order marks in the middle
             text = skipsBlanks && text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
@@ -54,7 +53,7 @@ final class LineRecords implements FileRecords {
                 return withKey(text.substring(0, at), text.substring(at + separator.length()));
             } else if (!(skipsBlanks && text.chars().allMatch(c -> c <= ' '))
                     && !(skipsComments && FileFormat.NO_DATA.matcher(text).matches())) {
-                InvalidFile.throwIf(separator != null, "The ?keySeparator between key and value is missing.");
+                InvalidFile.throwIf(separator != null, "The separator between key and value is missing.");
                 return record(null, text);
             }
         }
@@ -63,8 +62,9 @@ final class LineRecords implements FileRecords {
     private FileRecord withKey(String key, String value) {
         if (!hasNotedQuotes && (key.startsWith("\"") || (value.startsWith("\"") && value.endsWith("\"")))) {
             hasNotedQuotes = true;
-            notes.accept("Line " + line
-                    + " has quotes, which ?keySeparator keeps; ?format=csv with ?keyField removes those of cells.");
+            notes.add(
+                    "Line " + line + " has quotes, which are kept. CSV with a key column loses those of its cells.",
+                    "format=csv");
         }
         return record(FileText.requireUtf8(key.getBytes(ISO_8859_1)), value);
     }
@@ -73,7 +73,9 @@ final class LineRecords implements FileRecords {
         byte[] value = text.getBytes(ISO_8859_1);
         if (!hasNotedEncoding && !Utf8.isValid(value, 0, value.length)) {
             hasNotedEncoding = true;
-            notes.accept("Line " + line + " is not UTF-8; values are stored unchanged, unless you add ?encoding.");
+            notes.add(
+                    "Line " + line + " is not UTF-8; values are stored unchanged, unless the encoding is named.",
+                    "encoding");
         }
         return new FileRecord(key, value, FileRecord.Kind.PLAIN);
     }

@@ -15,10 +15,8 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Serves {@code POST /topics/{t}/records/file}. Thread-safe.
@@ -47,9 +45,9 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
         String part = params.choice("part", "whole", "whole", "more", "last");
         boolean isDryRun = params.flag("dryRun").orElse(false);
         long maxRecords = params.integer("maxRecords", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        Set<String> notes = new LinkedHashSet<>();
+        Notes notes = new Notes();
         ChunkedProduce chunks = produce.chunks(request, response, topic, params);
-        RecordCompletion completion = new RecordCompletion(context.limits(), images, chunks, params, notes::add);
+        RecordCompletion completion = new RecordCompletion(context.limits(), images, chunks, params, notes);
         long maxRecordBytes = Math.max(
                 context.limits().maxLineBytes(),
                 Math.min(

@@ -46,9 +46,9 @@ final class PossibleMessages {
                     && encoder.tryEncode(ByteBuffer.wrap(isRow ? object(given) : json), schemaId, name, isRow, null)
                             .isPresent()) {
                 throw new ProblemException(
-                        Fault.INVALID_RECORD,
-                        "The value fits the messages " + all.getFirst() + " and " + name
-                                + ". Choose one with ?valueMessage.");
+                                Fault.INVALID_RECORD,
+                                "The value fits the messages " + all.getFirst() + " and " + name + ". Choose one.")
+                        .suggest("valueMessage");
             }
         });
     }

@@ -3,13 +3,18 @@ package io.jofka.node.records.files;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.google.common.primitives.Bytes;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.json.JsonOut;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,16 +22,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes JSON apart without changing how it is written. Methods throw {@link InvalidFile} if it is invalid. */
 final class RawJson {
     static final int MAX_DEPTH = 1_000;
 
-    /** Strings match too, so that their content does not. */
-    private static final Pattern TRAILING_COMMA =
-            Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"?|[\\[{,]\\s*+,)|,(\\s*+[]}])", Pattern.DOTALL);
+    /** The limit of a record bounds its tokens. The names of clients stay out of the shared symbol table. */
+    static final JsonFactory LENIENT = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH + 1)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     private RawJson() {}
 
@@ -48,17 +60,41 @@ final class RawJson {
         return Arrays.copyOfRange(json, scanner.tokenStart(), scanner.tokenEnd());
     }
 
-    /** The value without the white space around it, and without commas after its last members and elements. */
+    /** The value without the white space around it, its comments, and the commas after its last members and elements. */
     static byte[] value(byte[] json) {
         try {
             return scan(json, scanner -> value(scanner, json));
         } catch (InvalidFile invalid) {
-            byte[] repaired = TRAILING_COMMA
-                    .matcher(new String(json, ISO_8859_1))
-                    .replaceAll("$1$2")
-                    .getBytes(ISO_8859_1);
-            return scan(repaired, scanner -> value(scanner, repaired));
+            byte[] strict = strict(json);
+            return scan(strict, scanner -> value(scanner, strict));
         }
+    }
+
+    /** Copies the tokens, and what is between them unless JSON forbids it. From an error on, it copies everything. */
+    private static byte[] strict(byte[] json) {
+        String text = new String(json, ISO_8859_1);
+        JsonOut out = new JsonOut(json.length);
+        int end = 0;
+        try (JsonParser parser = LENIENT.createParser(text.toCharArray())) {
+            for (JsonToken last = null, token; (token = parser.nextToken()) != null; last = token) {
+                int start = (int) parser.currentTokenLocation().getCharOffset();
+                String separator = last == null || last.isStructStart() || token.isStructEnd()
+                        ? ""
+                        : last == JsonToken.FIELD_NAME ? ":" : ",";
+                String gap = text.substring(end, start);
+                out.ascii(gap.strip().equals(separator) ? gap : separator + (gap.contains("\n") ? "\n" : ""));
+                end = start;
+                JsonScanner scanner = new JsonScanner(json, start, json.length, 1);
+                if (!token.isStructStart() && !token.isStructEnd()) {
+                    scanner.verbatimValue();
+                }
+                end = Math.max(start + 1, scanner.position());
+                out.raw(json, start, end);
+            }
+        } catch (IOException | JsonFault leftToTheScanner) {
+            out.raw(json, end, json.length);
+        }
+        return bytes(out);
     }
 
     /** Empty for other values than objects. */
@@ -128,17 +164,18 @@ final class RawJson {
         if (Bytes.indexOf(json, (byte) '\n') < 0) {
             return json;
         }
-        ByteArrayOutputStream compact = new ByteArrayOutputStream(json.length);
-        boolean isString = false;
-        boolean isEscaped = false;
-        for (byte b : json) {
-            if (isString || (b & 0xff) > ' ') {
-                compact.write(b);
+        JsonScanner scanner = new JsonScanner(json, 0, json.length, 1);
+        JsonOut compact = new JsonOut(json.length);
+        for (int next = scanner.peek(); next >= 0; next = scanner.peek()) {
+            if (next == '"') {
+                scanner.verbatimValue();
+                compact.raw(json, scanner.tokenStart(), scanner.tokenEnd());
+            } else {
+                scanner.expect((char) next);
+                compact.raw((byte) next);
             }
-            isString ^= b == '"' && !isEscaped;
-            isEscaped = b == '\\' && !isEscaped;
         }
-        return compact.toByteArray();
+        return bytes(compact);
     }
 
     /** For a message. */

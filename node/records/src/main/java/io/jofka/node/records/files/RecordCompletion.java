@@ -10,6 +10,7 @@ import io.jofka.node.records.produce.ChunkedProduce;
 import io.jofka.node.records.produce.PartInput;
 import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.Columns;
@@ -18,7 +19,6 @@ import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ final class RecordCompletion {
     private final DataLimits limits;
     private final ChunkedProduce produce;
     private final DumpPartitions partitions;
-    private final Consumer<String> notes;
+    private final Notes notes;
     private final byte @Nullable [] key;
     private final List<RecordHeader> headers;
     private final int partition;
@@ -42,12 +42,7 @@ final class RecordCompletion {
     private @Nullable PossibleMessages messages;
 
     /** Throws a problem for invalid parameters. */
-    RecordCompletion(
-            DataLimits limits,
-            MetadataImages images,
-            ChunkedProduce produce,
-            Parameters params,
-            Consumer<String> notes) {
+    RecordCompletion(DataLimits limits, MetadataImages images, ChunkedProduce produce, Parameters params, Notes notes) {
         this.limits = limits;
         this.produce = produce;
         this.notes = notes;
@@ -72,8 +67,9 @@ final class RecordCompletion {
             produce.target().requirePartition(partition);
         }
         if (message != null && !encodesValues()) {
-            throw ProblemException.parameter(
-                    "valueMessage", "?valueMessage needs a topic whose values have a schema, or ?valueSchemaId.");
+            throw FileOptions.invalid(
+                            "valueMessage", "It needs a topic whose values have a schema, or the id of a schema.")
+                    .suggest("valueSchemaId");
         }
     }
 
@@ -93,10 +89,12 @@ final class RecordCompletion {
                 || produce.encoder(RecordPart.VALUE).isTyped();
     }
 
-    /** A sentence to add to the problem of a value; empty if the topic requires its schema. */
-    String adviceWithoutSchema() {
+    /** The problem of a value, with the advice to store it as it is unless the topic requires its schema. */
+    Problem withAdviceToSkipSchema(Problem problem) {
         RecordEncoder values = produce.encoder(RecordPart.VALUE);
-        return values.isTyped() && !values.isRequired() ? " To store it without the schema, add ?encode=false." : "";
+        return values.isTyped() && !values.isRequired()
+                ? problem.advise("It can be stored without the schema.", "encode=false")
+                : problem;
     }
 
     /** The fields of the values. A schema that cannot be used has none; encoding a record tells why. */
@@ -145,7 +143,8 @@ final class RecordCompletion {
         try {
             bytes = RawJson.value(bytes);
         } catch (InvalidFile notJson) {
-            throw new ProblemException(Fault.INVALID_RECORD, notJson.getMessage() + adviceWithoutSchema());
+            throw new ProblemException(withAdviceToSkipSchema(
+                    Problem.of(Fault.INVALID_RECORD, notJson.problem().detail())));
         }
         return new FileRecord.Part(
                 RawJson.isNull(bytes) ? null : hasCells ? cells.readMembers(bytes) : bytes,
@@ -172,7 +171,7 @@ final class RecordCompletion {
                             : FileRecord.Kind.TEXT);
         }
         if (produce.hasExpired(record.timestampMs())) {
-            notes.accept("Some records are older than the retention.ms of "
+            notes.add("Some records are older than the retention.ms of "
                     + produce.target().topic().name()
                     + ", which may delete them within minutes; raise it, or set it to -1.");
         }

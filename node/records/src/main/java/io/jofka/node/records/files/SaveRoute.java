@@ -73,7 +73,7 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
                 .orElse(isRaw ? null : CsvPrinter.PROPERTIES.subList(0, CsvPrinter.PROPERTIES.indexOf("_topic")));
         if (columns != null && (columns.contains("") || columns.size() > MAX_COLUMNS)) {
             throw ProblemException.parameter(
-                    "columns", "?columns must be 1 to " + MAX_COLUMNS + " names, separated by commas.");
+                    "columns", "The columns must be 1 to " + MAX_COLUMNS + " names, separated by commas.");
         }
         return new CsvPrinter(
                 contents,

@@ -6,19 +6,18 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A file with its options, whose records can be read several times. Methods throw {@link InvalidFile}. Not thread-safe. */
 final class UploadedFile {
     private final Upload upload;
     private final FileOptions options;
-    private final Set<String> notes;
+    private final Notes notes;
     private long length;
     private long lines;
     private @Nullable FileFormat format;
 
-    UploadedFile(Upload upload, FileOptions options, Set<String> notes) {
+    UploadedFile(Upload upload, FileOptions options, Notes notes) {
         this.upload = upload;
         this.options = options;
         this.notes = notes;
@@ -89,7 +88,7 @@ final class UploadedFile {
         if (format == null) {
             format = options.guessesFormat()
                     ? FileFormat.guess(options.name(), text.sample())
-                    : FileFormat.byDefault(options.name(), text.sample(), notes::add);
+                    : FileFormat.byDefault(options.name(), text.sample(), notes);
         }
         return format;
     }
@@ -101,12 +100,10 @@ final class UploadedFile {
         }
         FileText text = openText();
         return switch (detectFormat(text)) {
-            case LINES, WHOLE ->
-                new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes::add);
-            case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine()), notes::add);
+            case LINES, WHOLE -> new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes);
+            case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine()), notes);
             case VALUES -> new JsonValues(new JsonSplitter(text, options.firstLine()), options.keyField());
-            case CSV, TSV ->
-                new CsvRecords(new CsvTable(text, options.table(), notes::add), options, cells, notes::add);
+            case CSV, TSV -> new CsvRecords(new CsvTable(text, options.table(), notes), options, cells, notes);
         };
     }
 

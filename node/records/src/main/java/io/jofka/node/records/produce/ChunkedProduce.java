@@ -101,7 +101,7 @@ public final class ChunkedProduce {
     public void prepare(RecordFields record) {
         RecordErrors errors = new RecordErrors();
         if (!encoding.apply(record, RecordLocation.DOCUMENT, errors)) {
-            throw new ProblemException(errors.problem().errors(List.of()));
+            throw new ProblemException(errors.problem());
         }
         record.checkTopicRules(settings, node.context().clock());
         int limit = target().maxMessageBytes();
@@ -110,10 +110,13 @@ public final class ChunkedProduce {
             alone.append(0, record.key, record.value, record.headers());
             int size = alone.build(0, -1).remaining();
             if (size > limit) {
-                throw new ProblemException(
+                Problem problem = Problem.of(
                         Fault.RECORD_TOO_LARGE,
-                        "The record takes " + size + " bytes, but max.message.bytes of the topic is " + limit
-                                + (codec == Compression.NONE ? ". Raise it, or add ?compression." : "."));
+                        "The record takes " + size + " bytes, but max.message.bytes of the topic is " + limit + ".");
+                throw new ProblemException(
+                        codec == Compression.NONE
+                                ? problem.advise("Raise it, or compress the records.", "compression")
+                                : problem);
             }
         }
     }
@@ -205,9 +208,8 @@ public final class ChunkedProduce {
         String detail = "At least " + stored + " of " + total + " records are stored. " + cause.detail();
         return key == null
                 ? Problem.of(Fault.OUTCOME_UNKNOWN, detail).extra(Map.of("stored", stored))
-                : Problem.of(
-                                Fault.OUTCOME_UNKNOWN,
-                                detail + " To store the rest, repeat the request with the Idempotency-Key " + key + ".")
+                : Problem.of(Fault.OUTCOME_UNKNOWN, detail)
+                        .suggest("Idempotency-Key=" + key)
                         .extra(Map.of("stored", stored, "idempotencyKey", key));
     }
 }

@@ -90,7 +90,8 @@ public final class PartInput {
                 pointer != null ? pointer : location.pointer("/" + part.text() + (form == Form.BYTES ? "Base64" : ""));
         errors.add(
                 Fault.INVALID_RECORD,
-                form == Form.JSON ? whole + invalid.shortPointer() : whole,
-                invalid.describe(part));
+                form == Form.JSON || form == Form.ROW ? whole + invalid.shortPointer() : whole,
+                invalid.describe(part),
+                invalid.suggestions());
     }
 }

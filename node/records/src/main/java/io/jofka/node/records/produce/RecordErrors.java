@@ -12,10 +12,11 @@ public final class RecordErrors {
 
     private final List<Problem.Pointer> reported = new ArrayList<>(0);
     private final List<Fault> faults = new ArrayList<>(0);
+    private String[] suggestions = {};
     private int count;
 
-    public void add(Fault fault, String pointer, String detail) {
-        count++;
+    public void add(Fault fault, String pointer, String detail, String... suggested) {
+        suggestions = count++ == 0 ? suggested : suggestions;
         if (!faults.contains(fault)) {
             faults.add(fault);
         }
@@ -43,7 +44,7 @@ public final class RecordErrors {
         Fault fault = faults.size() == 1 ? faults.getFirst() : Fault.INVALID_RECORD;
         String first = reported.getFirst().detail();
         String detail = count == 1 ? first : count + " errors were found; the first: " + first;
-        return Problem.of(fault, detail).errors(reported);
+        return Problem.of(fault, detail).errors(reported).suggest(suggestions);
     }
 
     void clear() {

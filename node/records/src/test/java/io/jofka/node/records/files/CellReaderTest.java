@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.data.schema.Columns;
 import java.time.ZoneId;
 import java.util.List;
@@ -78,20 +79,20 @@ class CellReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         NUMBER; 1.250|7; ''; 1.250 or 1250
-        NUMBER; 1,250|1,5|1.5; ''; ?decimalSeparator
+        NUMBER; 1,250|1,5|1.5; ''; decimalSeparator=comma
         NUMBER; 19,90; POINT; another decimal separator
         DATE; 1/2/2026; ''; 2026-02-01 or 2026-01-02
-        DATE; 1/2/2026|13/1/2026|1/13/2026; ''; ?dateOrder
-        DATE; 1/2/2026|13.01.2026; ''; ?dateOrder
-        DATE; 1/31/2026; DMY; no date in the order
+        DATE; 1/2/2026|13/1/2026|1/13/2026; ''; dateOrder=dmy, dateOrder=mdy
+        DATE; 1/2/2026|13.01.2026; ''; dateOrder=dmy, dateOrder=mdy
+        DATE; 1/31/2026; DMY; no date in the given order
         DATE; 1/31/26; ''; any century
-        TIMESTAMP; 2026-01-31 14:30; ''; ?timeZone
+        TIMESTAMP; 2026-01-31 14:30; ''; [timeZone]
         TIMESTAMP; 25.10.2026 2:30; Europe/Berlin; exists twice
         TIMESTAMP; 29.03.2026 2:30; Europe/Berlin; does not exist
         """)
     void aCellWithSeveralReadingsIsRejected(Columns.Type type, String cells, String option, String expected) {
-        assertThat(
-                assertThrows(InvalidFile.class, () -> read(type, cells, option)).getMessage(),
-                containsString(expected));
+        Problem problem =
+                assertThrows(InvalidFile.class, () -> read(type, cells, option)).problem();
+        assertThat(problem.detail() + problem.suggestions(), containsString(expected));
     }
 }

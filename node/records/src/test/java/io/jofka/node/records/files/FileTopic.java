@@ -59,12 +59,13 @@ final class FileTopic {
         return json(response.body());
     }
 
-    /** The message of a load that stores nothing. */
+    /** The message of a load that stores nothing, and what it suggests. */
     String rejection(byte[] content, String query) {
         HttpResponse<String> response = post(content, query);
         assertThat(response.body(), response.statusCode() / 100, is(4));
         assertThat(records(), is(List.of()));
-        return json(response.body()).required("detail").asText();
+        JsonNode problem = json(response.body());
+        return problem.required("detail").asText() + problem.path("suggestions");
     }
 
     HttpResponse<String> save(String query) {

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,7 +53,11 @@ class LoadFileTest {
 
     private List<String> read(byte[] content, String query) {
         FileTopic topic = new FileTopic(SERVER);
-        topic.load(content, query).get("notes").forEach(note -> notes.add(note.asText()));
+        JsonNode result = topic.load(content, query);
+        for (int i = 0; i < result.get("notes").size(); i++) {
+            notes.add(result.get("notes").get(i).asText()
+                    + result.get("noteSuggestions").required(i));
+        }
         return topic.records();
     }
 
@@ -107,7 +112,7 @@ class LoadFileTest {
     void linesWithKeysHaveNeitherBlankLinesNorMarks() {
         assertThat(read(utf8("k\tv\tw\n\n \n\uFEFF\n\uFEFFo\tp"), "keySeparator=%5Ct"), contains("k=v\tw", "o=p"));
         assertThat(read(utf8("a;{\"b\":1}\n\"a\";\"b\"\nc;\"d\""), "keySeparator=%3B"), hasSize(3));
-        assertThat(notes, contains(allOf(startsWith("Line 2 has quotes"), containsString("?format=csv"))));
+        assertThat(notes, contains(allOf(startsWith("Line 2 has quotes"), containsString("[\"format=csv\"]"))));
     }
 
     @ParameterizedTest
@@ -159,7 +164,7 @@ class LoadFileTest {
 
         assertThat(read(packed, "format=tsv"), contains(ROW));
         assertThat(read(text.getBytes(ISO_8859_1), "format=csv&encoding=windows-1252"), contains(ROW));
-        assertThat(rejection(text.getBytes(ISO_8859_1), "format=csv"), containsString("?encoding"));
+        assertThat(rejection(text.getBytes(ISO_8859_1), "format=csv"), containsString("[\"encoding=windows-1252\"]"));
         assertThat(rejection(text.getBytes(StandardCharsets.UTF_16LE), ""), containsString("UTF-16LE"));
         assertThat(rejection(Arrays.copyOf(packed, packed.length - 9), ""), containsString("cut off"));
     }
@@ -213,7 +218,7 @@ class LoadFileTest {
         byte[] noise = new byte[4_000];
         new Random(1).nextBytes(noise);
 
-        assertThat(rejection(noise, ""), containsString("?format=whole"));
+        assertThat(rejection(noise, ""), containsString("\"format=whole\""));
         assertThat(rejection(utf8("PK\3\4sheet"), "format=csv"), containsString("save a spreadsheet as CSV"));
         assertThat(read(noise, "format=whole"), contains(Base64.getEncoder().encodeToString(noise)));
     }
@@ -237,8 +242,32 @@ class LoadFileTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"%s\n", "[%s,]", "\uFEFF%s\n\uFEFF\n\u001a", "/* a\n*/ %s // b"})
+    void aValueKeepsItsSpellingWhereverTheBuffersEnd(String file) {
+        String value = "{ \"\\u00e9`\" : [1.50E+3, -0, 12345678901234567890123, \"\uFEFF1//\\/ö\\ud800\"] }";
+        String values = (value + (file.startsWith("[") ? "," : " ")).repeat(1_999) + value;
+        FileTopic topic = new FileTopic(SERVER);
+        topic.load(utf8(file.formatted(values)), "format=values");
+
+        assertThat(topic.records(), is(Collections.nCopies(2_000, value)));
+    }
+
+    @Test
+    void anErrorInJsonNamesTheLineOfItsValue() {
+        String start = "[\n" + "{\"a\":\n1},\n".repeat(5_000);
+
+        assertThat(rejection(utf8(start + "{\"a\":\nNaN}]"), ""), startsWith("Line 10002: Invalid JSON at byte 7"));
+        assertThat(rejection(utf8(start + "1\n2]"), ""), startsWith("Line 10003: Invalid JSON"));
+        assertThat(rejection(utf8(start + "[".repeat(2_000)), ""), startsWith("Line 10002: Invalid JSON"));
+        assertThat(rejection(utf8(start + "\"" + "x".repeat(9_000_000)), ""), containsString("is longer than"));
+        assertThat(rejection((start + "\"ö\"]").getBytes(ISO_8859_1), ""), startsWith("Line 10002: Byte 2 (0xf6)"));
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
+                "1/2",
+                "`{}`",
                 "[1,2",
                 "[1 2]",
                 "[1,,]",

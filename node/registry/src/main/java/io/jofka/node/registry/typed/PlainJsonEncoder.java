@@ -288,8 +288,9 @@ final class PlainJsonEncoder implements RecordEncoder {
     private SelectionState newSelectionState(String recordName) {
         String member = rule.part().text();
         if (!isTyped) {
-            throw new InvalidValue(member + "Message requires " + member + "SchemaId, because schema." + member
-                    + " of the topic is off.");
+            throw new InvalidValue("A message requires the id of its schema, because schema." + member
+                            + " of the topic is off.")
+                    .suggest(member + "SchemaId");
         }
         List<VersionSelection.Candidate> earlier = choices.isRetry() ? earlierCandidates(recordName) : List.of();
         if (!earlier.isEmpty()) {
@@ -299,8 +300,9 @@ final class PlainJsonEncoder implements RecordEncoder {
                     new BitSet());
         }
         if (!rule.hasOneSubject() && recordName.isEmpty()) {
-            throw new InvalidValue("The subjects of the topic are named after records. Give " + member
-                    + "SchemaId, or the full name of the record as " + member + "Message.");
+            throw new InvalidValue(
+                            "The subjects of the topic are named after records. Give the id of a schema, or the full name of the record as the message.")
+                    .suggest(member + "SchemaId", member + "Message");
         }
         boolean isCurrent = choices.catchUp(lookup::catchUp);
         SchemaLookup.Subjects subjects = lookup.subjects(rule);

@@ -309,9 +309,9 @@ final class VersionSelection {
                 .findFirst()
                 .ifPresent(field -> {
                     throw new InvalidValue(
-                            "Only a newer version accepts this value, and it has another default for '" + field
-                                    + "' than similar values get. Name one version, with valueVersion=latest, valueSchemaId="
-                                    + newer.id() + " or the SDK's withSchemaVersion, or give the field.");
+                                    "Only a newer version accepts this value, and it has another default for '" + field
+                                            + "' than similar values get. Name one version (withSchemaVersion in the SDK), or give the field.")
+                            .suggest("valueVersion=latest", "valueSchemaId=" + newer.id());
                 });
     }
 

@@ -7,6 +7,7 @@ public final class InvalidValue extends RuntimeException {
 
     private final String pointer;
     private final boolean lacksRight;
+    private final String[] suggestions;
 
     public InvalidValue(String rule) {
         this("", rule);
@@ -16,15 +17,25 @@ public final class InvalidValue extends RuntimeException {
         this(pointer, rule, false);
     }
 
-    private InvalidValue(String pointer, String rule, boolean lacksRight) {
+    private InvalidValue(String pointer, String rule, boolean lacksRight, String... suggestions) {
         super(rule, null, false, false);
         this.pointer = pointer;
         this.lacksRight = lacksRight;
+        this.suggestions = suggestions;
     }
 
     /** The value may be valid, but the caller may not read its schema. */
     public static InvalidValue forbidden(String rule) {
         return new InvalidValue("", rule, true);
+    }
+
+    /** With the parameters that may help, each as {@code name} or {@code name=value}. */
+    public InvalidValue suggest(String... parameters) {
+        return new InvalidValue(pointer, rule(), lacksRight, parameters);
+    }
+
+    public String[] suggestions() {
+        return suggestions.clone();
     }
 
     public boolean lacksRight() {
