@@ -40,7 +40,7 @@ test('register a schema, correct a refused change, compare the versions and dele
   await button(page, 'Register schema').click();
   await page.getByLabel('Subject', { exact: true }).fill(subject);
   await editor.fill('{\n"type": "record"\n"name": "Order"}');
-  await expect(page.getByText('Line 3: Expected a comma or }.')).toBeVisible();
+  await expect(page.getByText('Line 3: Expected a comma.')).toBeVisible();
   await expect(page.locator('.cm-lintRange-error')).toHaveText('"name"');
   await editor.fill(order());
   await button(page, 'Register').click();

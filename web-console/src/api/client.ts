@@ -32,9 +32,11 @@ export function suggestedControls(suggestions: string[] = [], labels: Record<str
   const controls = suggestions.flatMap((suggestion) => {
     const [name = '', value] = suggestion.split('=');
     const label = labels[suggestion] ?? labels[name];
-    return label ? [`“${label}”${value && !labels[suggestion] ? ` with ${value}` : ''}`] : [];
+    return label
+      ? [`“${label}”${value && !labels[suggestion] && !['true', 'false'].includes(value) ? ` with ${value}` : ''}`]
+      : [];
   });
-  return controls.length > 0 ? ` Use ${controls.join(' or ')}.` : '';
+  return controls.length > 0 ? ` Use ${[...new Set(controls)].join(' or ')}.` : '';
 }
 
 /** An error of the schema registry, which has a format of its own. */

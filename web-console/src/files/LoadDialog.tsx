@@ -6,7 +6,7 @@ import { useEncoding, useTopicSchemas } from '../schemas/encoding';
 import { Dialog } from '../ui/Dialog';
 import { Field } from '../ui/Field';
 import { bytes, groupDigits, plural } from '../ui/numbers';
-import { CHECKED_BYTES, LOAD_TIMEOUT_MS, type LoadQuery, loadCall, previewCall, withLabels } from './load';
+import { CHECKED_BYTES, explain, LOAD_TIMEOUT_MS, type LoadQuery, loadCall, previewCall, withControls } from './load';
 import { LoadOptions } from './LoadOptions';
 import { LoadPreview } from './LoadPreview';
 import './files.css';
@@ -97,16 +97,16 @@ export default function LoadDialog({ topic, close }: { topic: string; close: () 
         )}
         {file && values.fields}
       </fieldset>
-      {checked?.notes.map((note) => (
+      {checked?.notes.map((note, at) => (
         <div key={note} className="notice">
-          {withLabels(note)}
+          {withControls(note, checked.noteSuggestions[at])}
         </div>
       ))}
       {checked?.preview && <LoadPreview samples={checked.preview} />}
       <div className="pinned">
         {error && (
           <div className="notice down" role="alert">
-            {withLabels(error.message.replace(/ To store the rest, .*/, ''))}
+            {explain(error)}
           </div>
         )}
         {isInterrupted && (

@@ -1,13 +1,5 @@
 import { Checkbox, Field, Input, Select } from '../ui/Field';
-import { EMPTY_IS_NULL, type LoadQuery, labels } from './load';
-
-const formats = [
-  ['csv', 'CSV or TSV'],
-  ['values', 'JSON values'],
-  ['json', 'JSON dump of records'],
-  ['lines', 'Lines of text'],
-  ['whole', 'One record'],
-] as const;
+import { formats, type LoadQuery, labels } from './load';
 
 const encodings = [
   ['', 'UTF-8'],
@@ -54,7 +46,7 @@ interface LoadOptionsProps {
 export function LoadOptions({ query, format, columns, isTyped, change }: LoadOptionsProps) {
   // Most options belong to one format, so they keep the one that was found.
   const set = (part: object) => change({ ...query, format: format as LoadQuery['format'], ...part });
-  const select = (name: keyof typeof labels, options: readonly (readonly [string, string])[]) => (
+  const select = (name: keyof typeof labels & keyof LoadQuery, options: readonly (readonly [string, string])[]) => (
     <Field label={labels[name]}>
       <Select
         label={labels[name]}
@@ -111,7 +103,7 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
       )}
       {isTable && (
         <details>
-          <summary>Header and columns</summary>
+          <summary>{labels.drop}</summary>
           <div className="stack table-options">
             <div className="pair">
               {select('delimiter', delimiters)}
@@ -131,7 +123,7 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
               </Field>
             </div>
             <Checkbox checked={isEmptyNull} change={(chosen) => setNulls(nullText, chosen)}>
-              {EMPTY_IS_NULL}
+              {labels['null=']}
             </Checkbox>
             <Checkbox checked={query.quotes === false} change={(isText) => set({ quotes: isText ? false : undefined })}>
               {labels.quotes}

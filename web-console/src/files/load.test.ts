@@ -1,8 +1,17 @@
 import { expect, test } from 'vitest';
-import { withLabels } from './load';
+import { Failure, type Schema } from '../api/client';
+import { explain, withControls } from './load';
 
-test('a message names the fields of the dialog, and leaves other question marks alone', () => {
-  expect(withLabels('Add ?dateOrder=dmy. If quotes are text, add ?quotes=false. Is ?x what?format')).toBe(
-    'Set “Date order” to dmy. If quotes are text, set “Quotes are text”. Is ?x what?format',
+test('the parameters that the node suggests become the controls of the dialog, if it has them', () => {
+  expect(withControls('Why.', ['dateOrder=dmy', 'null=', 'format=csv', 'keySeparator'])).toBe(
+    'Why. Use “Date order” with dmy or “Empty cells have no value” or “Format: CSV or TSV”.',
   );
+  expect(withControls('Why.', ['drop', 'rename'])).toBe('Why. Use “Header and columns”.');
+  expect(withControls('Is ?format one?', ['Idempotency-Key=1'])).toBe('Is ?format one?');
+});
+
+test('an invalid parameter is named by its control', () => {
+  const errors = [{ pointer: '?headerLine', code: 'INVALID_PARAMETER', detail: 'It is wrong.' }];
+  expect(explain(new Failure('Invalid.', { errors } as Schema['Problem']))).toBe('Header line: It is wrong.');
+  expect(explain(new Error('No response.'))).toBe('No response.');
 });

@@ -1,5 +1,5 @@
 import type { paths } from '../../target/generated/schema';
-import { api, type Call, type Schema } from '../api/client';
+import { api, type Call, Failure, type Schema, suggestedControls } from '../api/client';
 
 export type LoadQuery = NonNullable<paths['/api/v1/topics/{topic}/records/file']['post']['parameters']['query']>;
 
@@ -25,6 +25,14 @@ export function previewCall(topic: string, file: File, query: LoadQuery) {
   return loadCall(topic, file.slice(0, CHECKED_BYTES), { ...query, dryRun: true, maxRecords });
 }
 
+export const formats = [
+  ['csv', 'CSV or TSV'],
+  ['values', 'JSON values'],
+  ['json', 'JSON dump of records'],
+  ['lines', 'Lines of text'],
+  ['whole', 'One record'],
+] as const;
+
 /** The fields of the dialog by the parameters that they set. */
 export const labels = {
   format: 'Format',
@@ -34,6 +42,9 @@ export const labels = {
   headerLine: 'Header line',
   columns: 'Column names',
   quotes: 'Quotes are text',
+  drop: 'Header and columns',
+  rename: 'Header and columns',
+  'null=': 'Empty cells have no value',
   null: 'Text for no value',
   decimalSeparator: 'Decimal separator',
   dateOrder: 'Date order',
@@ -41,19 +52,20 @@ export const labels = {
   repartition: 'Let the keys choose their partitions',
   valueMessage: 'Value message',
   valueSchemaId: 'Value schema',
-  encode: 'Value schema',
+  'encode=false': 'Value schema: None',
 } as const;
 
-export const EMPTY_IS_NULL = 'Empty cells have no value';
+const controls: Record<string, string | undefined> = {
+  ...labels,
+  ...Object.fromEntries(formats.map(([format, label]) => [`format=${format}`, `${labels.format}: ${label}`])),
+};
 
-/** A message of the node with fields in place of its parameters. */
-export function withLabels(message: string): string {
-  return message
-    .replace('add ?null with an empty text', `choose “${EMPTY_IS_NULL}”`)
-    .replace(/\b([Aa])dd (?=\?)/g, (_, first) => (first === 'A' ? 'Set ' : 'set '))
-    .replace(/(?<=^|[ (])\?(\w+)(?:=([\w-]+))?/g, (whole, name: string, value = '') => {
-      const label = (labels as Record<string, string | undefined>)[name];
-      const choice = name === 'encode' ? ' to None' : /^(true|false|)$/.test(value) ? '' : ` to ${value}`;
-      return label ? `“${label}”${choice}` : whole;
-    });
+export const withControls = (text: string, suggestions?: string[]) => text + suggestedControls(suggestions, controls);
+
+/** Why a file cannot be loaded, and which controls may help. */
+export function explain(error: Error): string {
+  const problem = error instanceof Failure ? error.problem : undefined;
+  const invalid = problem?.errors?.[0];
+  const label = controls[invalid?.pointer.slice(1) ?? ''];
+  return withControls(label ? `${label}: ${invalid?.detail}` : error.message, problem?.suggestions);
 }

@@ -1,38 +1,29 @@
-export const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+|"/g;
+import { createScanner, type Node, parseTree } from 'jsonc-parser';
 
-/** Splits a text into consecutive JSON values without white space. JSON.parse would round large numbers. */
-function splitValues(text: string): string[] {
-  const values: string[] = [];
-  let value = '';
-  let depth = 0;
-  for (const [token] of text.matchAll(TOKEN)) {
-    if (depth > 0 || (token !== ',' && token !== ':')) {
-      value += token;
-      depth += '{['.includes(token) ? 1 : '}]'.includes(token) ? -1 : 0;
-      if (depth <= 0) {
-        values.push(value);
-        value = '';
-      }
-    }
+/** The tokens of a text as they are written, with their indexes. JSON.parse would round large numbers. */
+export function* jsonTokens(text: string): Generator<[token: string, index: number]> {
+  const scanner = createScanner(text, true);
+  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
+    yield [text.slice(scanner.getTokenOffset(), scanner.getPosition()), scanner.getTokenOffset()];
   }
-  return values;
 }
 
-const parts = (json: string) => splitValues(json.trim().slice(1, -1));
+export const withoutSpaces = (json: string) => Array.from(jsonTokens(json), ([token]) => token).join('');
 
-/** The members of an object as they are written. */
+const raw = (json: string, node?: Node) =>
+  node ? withoutSpaces(json.slice(node.offset, node.offset + node.length)) : 'null';
+
+/** The members of an object as they are written, without white space. */
 export function rawMembers(json: string): Map<string, string> {
-  const all = json.trimStart().startsWith('{') ? parts(json) : [];
-  return new Map(
-    all.flatMap((name, at) => (at % 2 === 0 ? [[JSON.parse(name) as string, all[at + 1] ?? 'null'] as const] : [])),
-  );
+  const members = parseTree(json)?.children?.filter(({ type }) => type === 'property') ?? [];
+  return new Map(members.map(({ children = [] }) => [children[0]?.value as string, raw(json, children[1])]));
 }
+
+export const rawItems = (json: string) => parseTree(json)?.children?.map((item) => raw(json, item)) ?? [];
 
 /** The text of a string, other JSON as it is written, and null for null. */
 export const plain = (json = 'null') =>
   json.startsWith('"') || json === 'null' ? (JSON.parse(json) as string | null) : json;
-
-export const rawItems = parts;
 
 /** Why a text is not JSON. */
 export function jsonErrorOf(json: string): string | undefined {

@@ -1,5 +1,5 @@
 import { api, type Call, type Schema, send } from '../api/client';
-import { TOKEN } from '../files/rawJson';
+import { jsonTokens } from '../files/rawJson';
 import { bytesOf, type Data } from './decoders';
 import type { Preview } from './view';
 
@@ -32,7 +32,7 @@ export function quoteData(json: string): string {
   let previous = '';
   let start = -1;
   let depth = 0;
-  for (const { 0: token, index } of json.matchAll(TOKEN)) {
+  for (const [token, index] of jsonTokens(json)) {
     if (start < 0) {
       start = token === ':' && (previous === '"key"' || previous === '"value"') ? index + 1 : -1;
     } else if (depth === 0 && (token === ',' || token === '}')) {

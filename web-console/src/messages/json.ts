@@ -1,32 +1,14 @@
-import { jsonErrorOf, TOKEN } from '../files/rawJson';
+import { format } from 'jsonc-parser';
+import { jsonErrorOf, withoutSpaces } from '../files/rawJson';
 
-/** Formats JSON token by token, because numbers would lose digits in JSON.parse. */
+/** Changes only the white space of JSON, because numbers would lose digits in JSON.parse. */
 export function pretty(text: string): string {
   if (jsonErrorOf(text)) {
     return text;
   }
-  const tokens = text.match(TOKEN) ?? [];
-  let out = '';
-  let depth = 0;
-  const line = () => `\n${'  '.repeat(depth)}`;
-  tokens.forEach((token, at) => {
-    if (token === '{' || token === '[') {
-      out += token;
-      if (tokens[at + 1] !== '}' && tokens[at + 1] !== ']') {
-        depth++;
-        out += line();
-      }
-    } else if (token === '}' || token === ']') {
-      if (tokens[at - 1] !== '{' && tokens[at - 1] !== '[') {
-        depth--;
-        out += line();
-      }
-      out += token;
-    } else if (token === ',') {
-      out += token + line();
-    } else {
-      out += token === ':' ? ': ' : token;
-    }
-  });
-  return out;
+  // The library's applyEdits copies the text for each edit.
+  const json = withoutSpaces(text);
+  const edits = format(json, undefined, { insertSpaces: true, tabSize: 2 });
+  const parts = edits.map(({ offset, content }, at) => content + json.slice(offset, edits[at + 1]?.offset));
+  return json.slice(0, edits[0]?.offset) + parts.join('');
 }

@@ -1,4 +1,4 @@
-import { TOKEN } from '../files/rawJson';
+import { jsonTokens } from '../files/rawJson';
 
 /** JSON whose scalars stay as they are written, because JSON.parse would round numbers. */
 export type Json = { scalar: string } | { isArray: boolean; members: [name: string, value: Json][] };
@@ -12,12 +12,12 @@ export function treeOf(text: string): Json | undefined {
   }
   const root: Json = { isArray: true, members: [] };
   const open = [root];
-  const tokens = text.match(TOKEN) ?? [];
+  const tokens = [...jsonTokens(text)];
   let name: string | undefined;
-  for (const [at, token] of tokens.entries()) {
+  for (const [at, [token]] of tokens.entries()) {
     const parent = open.at(-1);
     const isScalar = !'{}[],:'.includes(token);
-    if (!parent || token === '"' || (isScalar && at === tokens.length - 1)) {
+    if (!parent || (isScalar && at === tokens.length - 1)) {
       break;
     }
     if (open.length > MAX_DEPTH) {

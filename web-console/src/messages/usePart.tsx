@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Schema } from '../api/client';
-import { jsonErrorOf, rawItems } from '../files/rawJson';
+import { jsonErrorOf, withoutSpaces } from '../files/rawJson';
 import { useEncoding } from '../schemas/encoding';
 import { Select } from '../ui/Field';
 import { decoders, type InputFormat, isDecodedByNode } from './decoders';
@@ -28,7 +28,7 @@ export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | u
   const problem = isJson ? jsonErrorOf(text) : undefined;
   const input: { members: object; error?: string } = isJson
     ? {
-        members: { [part]: problem ? text : new JsonText(rawItems(`[${text}]`).join()), ...encoding.members },
+        members: { [part]: problem ? text : new JsonText(withoutSpaces(text)), ...encoding.members },
         error: problem && `Not valid JSON: ${problem}`,
       }
     : partOf(part, format, text, encoding.isRaw);

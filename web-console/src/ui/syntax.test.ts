@@ -14,7 +14,7 @@ test('names, strings, literals and comments have their styles', () => {
 });
 
 test('a syntax error is marked where it is', () => {
-  expect(jsonSyntaxError('{"a":1 "b":2}')).toEqual({ from: 7, to: 10, message: 'Expected a comma or }.' });
+  expect(jsonSyntaxError('{"a":1 "b":2}')).toEqual({ from: 7, to: 10, message: 'Expected a comma.' });
   expect(jsonSyntaxError('[1,]')).toMatchObject({ from: 3 });
   expect(jsonSyntaxError('{"a":[1')).toEqual({ from: 6, to: 7, message: 'Expected a comma or ].' });
 });

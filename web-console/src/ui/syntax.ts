@@ -1,3 +1,6 @@
+import { type ParseError, parse, printParseErrorCode } from 'jsonc-parser';
+import { jsonTokens } from '../files/rawJson';
+
 export type Language = 'json' | 'protobuf' | 'text';
 
 /** A piece of text, and the CSS class that colors it. */
@@ -12,76 +15,46 @@ const KEYWORDS =
   'syntax|edition|package|import|option|message|enum|oneof|map|repeated|optional|required|reserved|extend|service|rpc|returns';
 
 /** The names of the groups are those of the styles. */
-const patterns = {
-  json: new RegExp(
-    String.raw`(?<name>${STRING}(?=\s*:))|(?<string>${STRING})|(?<literal>-?\d[\d.eE+-]*|\b(?:true|false|null)\b)`,
-    'g',
-  ),
-  protobuf: new RegExp(
-    String.raw`(?<comment>//.*|/\*[^]*?(?:\*/|$))|(?<string>${STRING})|(?<name>\b(?:${KEYWORDS})\b(?! *= *\d))|(?<literal>\b(?:\d+|true|false)\b)`,
-    'g',
-  ),
-};
+const PROTOBUF = new RegExp(
+  String.raw`(?<comment>//.*|/\*[^]*?(?:\*/|$))|(?<string>${STRING})|(?<name>\b(?:${KEYWORDS})\b(?! *= *\d))|(?<literal>\b(?:\d+|true|false)\b)`,
+  'g',
+);
 
 /** Whether a text is meant as a JSON object or array. A log line such as "[INFO] started" is not. */
 export const looksLikeJson = (text: string) => /^\s*(\{|\[\s*["{[\]\d-])/.test(text);
 
 export function* tokensOf(text: string, language: Language): Generator<Token> {
-  for (const { 0: token, index, groups = {} } of language === 'text' ? [] : text.matchAll(patterns[language])) {
+  for (const { 0: token, index, groups = {} } of language === 'protobuf' ? text.matchAll(PROTOBUF) : []) {
     yield { from: index, to: index + token.length, style: `json-${Object.keys(groups).find((name) => groups[name])}` };
   }
-}
-
-const JSON_TOKEN = new RegExp(String.raw`${STRING}|[{}[\],:]|[^ \t\r\n{}[\],:"]+|".*`, 'g');
-
-const expectations = {
-  value: 'Expected a value, such as "text", 12.5, true or null.',
-  name: 'Expected a name in double quotes.',
-  colon: 'Expected a colon.',
-};
-
-function isScalar(token: string): boolean {
-  try {
-    JSON.parse(token);
-    return true;
-  } catch {
-    return false;
+  const tokens = language === 'json' ? [...jsonTokens(text)] : [];
+  for (const [at, [token, from]] of tokens.entries()) {
+    if (/^("|-?\d|(true|false|null)$)/.test(token)) {
+      const style = !token.startsWith('"') ? 'literal' : tokens[at + 1]?.[0] === ':' ? 'name' : 'string';
+      yield { from, to: from + token.length, style: `json-${style}` };
+    }
   }
 }
+
+const messages: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+  PropertyNameExpected: 'Expected a name in double quotes.',
+  ColonExpected: 'Expected a colon.',
+  CommaExpected: 'Expected a comma.',
+  CloseBraceExpected: 'Expected a comma or }.',
+  CloseBracketExpected: 'Expected a comma or ].',
+  EndOfFileExpected: 'Expected the end of the text.',
+  UnexpectedEndOfString: 'The string is not closed.',
+  InvalidCommentToken: 'JSON has no comments.',
+  InvalidSymbol: 'Expected a value, or a name in double quotes.',
+};
 
 /** The first syntax error. The messages of JSON.parse differ between browsers, and not all have a position. */
 export function jsonSyntaxError(text: string): { from: number; to: number; message: string } | undefined {
-  const closers: string[] = [];
-  let expected = 'value' as keyof typeof expectations | 'comma';
-  let previous = { from: 0, to: 0, token: '' };
-  const message = () =>
-    expected !== 'comma'
-      ? expectations[expected]
-      : closers.length > 0
-        ? `Expected a comma or ${closers.at(-1)}.`
-        : 'Expected the end of the text.';
-  for (const { 0: token, index: from } of text.matchAll(JSON_TOKEN)) {
-    const to = from + token.length;
-    if (token === closers.at(-1) && (expected === 'comma' || previous.token === '{' || previous.token === '[')) {
-      closers.pop();
-      expected = 'comma';
-    } else if (expected === 'value' && (token === '{' || token === '[')) {
-      closers.push(token === '{' ? '}' : ']');
-      expected = token === '{' ? 'name' : 'value';
-    } else if (expected === 'value' && isScalar(token)) {
-      expected = 'comma';
-    } else if (expected === 'name' && token.startsWith('"') && isScalar(token)) {
-      expected = 'colon';
-    } else if (expected === 'colon' && token === ':') {
-      expected = 'value';
-    } else if (expected === 'comma' && token === ',' && closers.length > 0) {
-      expected = closers.at(-1) === '}' ? 'name' : 'value';
-    } else {
-      return { from, to, message: message() };
-    }
-    previous = { from, to, token };
-  }
-  return expected === 'comma' && closers.length === 0
-    ? undefined
-    : { from: previous.from, to: previous.to, message: message() };
+  const errors: ParseError[] = [];
+  parse(text, errors, { disallowComments: true });
+  return errors.map(({ error, offset, length }) => ({
+    from: Math.min(offset, text.length - 1),
+    to: offset + length,
+    message: messages[printParseErrorCode(error)] ?? 'Expected a value, such as "text", 12.5, true or null.',
+  }))[0];
 }
