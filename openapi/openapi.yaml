@@ -3747,6 +3747,7 @@ components:
         requestId: {type: string}
         node: {type: integer, format: int32, description: The node that responded}
         errors: {type: array, items: {$ref: '#/components/schemas/ProblemPointer'}}
+        suggestions: {type: array, items: {type: string}, description: "The parameters or members of the body that may solve the problem, each as name or name=value"}
         cursor: {type: string, description: "With SEARCH_INCOMPLETE, the cursor to continue from"}
         line: {type: integer, format: int64, description: The line of a file at which its fault begins}
         format: {type: string, description: The format in which that file was read}

@@ -27,6 +27,16 @@ export class Failure extends Error {
   }
 }
 
+/** Names the controls of a form for the parameters that the node suggests. `labels` has them by `name` or `name=value`. */
+export function suggestedControls(suggestions: string[] = [], labels: Record<string, string | undefined>): string {
+  const controls = suggestions.flatMap((suggestion) => {
+    const [name = '', value] = suggestion.split('=');
+    const label = labels[suggestion] ?? labels[name];
+    return label ? [`“${label}”${value && !labels[suggestion] ? ` with ${value}` : ''}`] : [];
+  });
+  return controls.length > 0 ? ` Use ${controls.join(' or ')}.` : '';
+}
+
 /** An error of the schema registry, which has a format of its own. */
 export class RegistryFailure extends Failure {
   constructor(

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
  * @param retriable whether the same request may succeed later
  * @param node id of the node that responded
  * @param errors the invalid parts of the request, in order
+ * @param suggestions the parameters or members of the body that may solve the problem, as {@code name} or {@code name=value}
  * @param logStartOffset with {@code OFFSET_OUT_OF_RANGE}: the first offset that can be read
  * @param supported with status 406 and 415: the supported media types
  * @param leader with {@code NOT_LEADER}: the current leader
@@ -31,11 +32,13 @@ public record Problem(
         String requestId,
         int node,
         List<Pointer> errors,
+        List<String> suggestions,
         OptionalLong logStartOffset,
         List<String> supported,
         Optional<Leader> leader) {
     public Problem {
         errors = List.copyOf(errors);
+        suggestions = List.copyOf(suggestions);
         supported = List.copyOf(supported);
     }
 
@@ -60,6 +63,7 @@ public record Problem(
                 fault.retriable(),
                 requestId,
                 node,
+                List.of(),
                 List.of(),
                 OptionalLong.empty(),
                 List.of(),

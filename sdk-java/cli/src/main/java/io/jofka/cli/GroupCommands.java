@@ -14,7 +14,6 @@ import io.jofka.api.model.PartitionLag;
 import io.jofka.cli.StartOffset.Span;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.admin.GroupAdmin;
-import io.jofka.sdk.error.ProblemException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,15 +137,7 @@ final class GroupCommands {
                 allowsSkip && !isTime,
                 "--allow-skip is only for a time; an offset, a shift and latest say what they skip");
         OffsetReset reset = new OffsetReset(to, target.shiftBy, topics, null, partitions, allowsSkip || !isTime);
-        OffsetResetResult result;
-        try {
-            result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
-        } catch (ProblemException rejected) {
-            throw new StoppedException(
-                    ExitCode.of(rejected),
-                    Main.errorMessage(rejected).replace("set allowSkip", "add --allow-skip"),
-                    rejected);
-        }
+        OffsetResetResult result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
         main.out()
                 .list(
                         result.moves(),

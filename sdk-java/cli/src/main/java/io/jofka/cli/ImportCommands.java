@@ -108,7 +108,7 @@ final class ImportCommands {
             try {
                 read(from, progress);
             } catch (JofkaException e) {
-                String why = Main.errorMessage(e).replace("A gateway between this client and the node", "It");
+                String why = main.errorMessage(e).replace("A gateway between this client and the node", "It");
                 String message = "The registry at " + source.address + " cannot be read, so nothing was imported. ";
                 throw new StoppedException(e.isRetriable() ? ExitCode.UNREACHABLE : ExitCode.of(e), message + why, e);
             }
@@ -219,7 +219,7 @@ final class ImportCommands {
                 }
             }
         } catch (JofkaException e) {
-            throw new StoppedException(ExitCode.PARTLY, Main.errorMessage(e) + rest, e);
+            throw new StoppedException(ExitCode.PARTLY, main.errorMessage(e) + rest, e);
         }
     }
 

@@ -130,7 +130,7 @@ final class LoadRequests {
                 ? detail.replaceFirst("^Line (\\d+):", "line $1 of " + Matcher.quoteReplacement(name) + ":")
                 : isOfInput || fault == Fault.INVALID_RECORD
                         ? name + ": " + detail
-                        : fault == Fault.INVALID_PARAMETER ? detail : Main.errorMessage(cause);
+                        : fault == Fault.INVALID_PARAMETER ? detail : main.errorMessage(cause);
         if (isUnknown) {
             String advice = canResume
                     ? " To store the rest, repeat the command with --resume " + id

@@ -152,6 +152,8 @@ final class Main {
             description = "Show this help.")
     private boolean help;
 
+    private Suggestions suggestions = new Suggestions(CommandLine.Model.CommandSpec.create());
+
     Main(InputStream in, PrintStream out, PrintStream err) {
         this.in = in;
         this.printed = out;
@@ -198,6 +200,7 @@ final class Main {
     }
 
     private int execute(ParseResult parsed) {
+        suggestions = new Suggestions(parsed.asCommandLineList().getLast().getCommandSpec());
         try {
             Usage.rejectRepeatedNames(parsed);
             boolean isLocal = parsed.hasSubcommand()
@@ -289,18 +292,23 @@ final class Main {
     }
 
     /** Describes a failure for the user. */
-    static String errorMessage(JofkaException failure) {
+    String errorMessage(JofkaException failure) {
         return failure instanceof ProblemException rejected
                 ? errorMessage(rejected.problem())
                 : String.valueOf(failure.getMessage());
     }
 
-    private static String errorMessage(Problem problem) {
+    private String errorMessage(Problem problem) {
         String place = problem.errors().isEmpty()
                 ? ""
                 : " " + problem.errors().getFirst().detail();
         String[] lines = (problem.detail() + (problem.detail().contains(place.strip()) ? "" : place)).split("\n", 2);
-        return lines[0] + " (" + problem.code() + ")" + (lines.length > 1 ? "\n" + lines[1] : "");
+        return lines[0] + suggestions.sentence(problem.suggestions()) + " (" + problem.code() + ")"
+                + (lines.length > 1 ? "\n" + lines[1] : "");
+    }
+
+    Suggestions suggestions() {
+        return suggestions;
     }
 
     private int error(@Nullable String message, ExitCode code) {

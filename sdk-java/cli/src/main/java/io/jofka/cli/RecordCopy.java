@@ -69,7 +69,7 @@ final class RecordCopy {
             if (copied == 0 || dryRun) {
                 throw e;
             }
-            throw new StoppedException(ExitCode.PARTLY, Main.errorMessage(e) + " " + howToContinue(), e);
+            throw new StoppedException(ExitCode.PARTLY, main.errorMessage(e) + " " + howToContinue(), e);
         }
         if (!atEnd) {
             main.warn(howToContinue());

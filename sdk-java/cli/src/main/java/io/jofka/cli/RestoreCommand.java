@@ -193,7 +193,7 @@ final class RestoreCommand implements Callable<Integer> {
                     folder, spec(choice, topics.isEmpty() ? List.of("*") : topics, !withoutGroups && newName == null));
         } catch (ProblemException e) {
             if (e.isOutcomeUnknown()) {
-                throw new StoppedException(ExitCode.PARTLY, Main.errorMessage(e), e);
+                throw new StoppedException(ExitCode.PARTLY, main.errorMessage(e), e);
             }
             main.warn(e);
             throw new StoppedException(ExitCode.INPUT, "Nothing was restored.", e);
@@ -219,7 +219,7 @@ final class RestoreCommand implements Callable<Integer> {
                             && !problem.problem().retriable())) {
                 throw e;
             }
-            String why = e instanceof JofkaException failed ? Main.errorMessage(failed) : e.getMessage();
+            String why = e instanceof JofkaException failed ? main.errorMessage(failed) : e.getMessage();
             throw new StoppedException(
                     ExitCode.PARTLY, why + " Not everything is restored; repeat the command to continue.", e);
         }

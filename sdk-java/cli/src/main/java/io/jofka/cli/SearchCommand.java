@@ -85,7 +85,7 @@ final class SearchCommand implements Callable<Integer> {
             if (search.cursor().isEmpty()) {
                 throw e;
             }
-            throw new StoppedException(ExitCode.UNREACHABLE, incomplete(search) + " " + Main.errorMessage(e), e);
+            throw new StoppedException(ExitCode.UNREACHABLE, incomplete(search) + " " + main.errorMessage(e), e);
         }
         return report(search).number();
     }

@@ -21,7 +21,12 @@ public final class ProblemException extends JofkaException {
 
     /** {@code isPerhapsDone} is true if an earlier request of the call got no response. */
     public ProblemException(Problem problem, boolean isPerhapsDone) {
-        super(problem.code() + ": " + problem.detail(), null);
+        super(
+                problem.code() + ": " + problem.detail()
+                        + (problem.suggestions().isEmpty()
+                                ? ""
+                                : " Set " + String.join(" or ", problem.suggestions()) + "."),
+                null);
         this.problem = problem;
         this.isOutcomeUnknown = isPerhapsDone || !provesThatNothingWasDone(problem);
     }

@@ -33,6 +33,7 @@ public final class Problems {
                 text(members, "requestId"),
                 (int) number(members, "node"),
                 pointers,
+                list(members, "suggestions").stream().map(String::valueOf).toList(),
                 members.get("logStartOffset") instanceof Long start ? OptionalLong.of(start) : OptionalLong.empty(),
                 list(members, "supported").stream().map(String::valueOf).toList(),
                 leader.isEmpty()
@@ -59,6 +60,7 @@ public final class Problems {
                 problem.requestId(),
                 problem.node(),
                 problem.errors(),
+                problem.suggestions(),
                 problem.logStartOffset(),
                 problem.supported(),
                 problem.leader());

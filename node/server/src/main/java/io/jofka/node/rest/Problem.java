@@ -9,14 +9,21 @@ import java.util.Map;
  *
  * @param detail one plain sentence about this occurrence; never a stack trace, class name or library message
  * @param errors locations of the faults inside the request, in order; empty if there is only one fault
+ * @param suggestions see {@link #suggest}
  * @param extra additional members of the response by name: strings, booleans, numbers, or lists of these; standard
  *     member names are not allowed
  * @param retryAfterSeconds value of {@code Retry-After}; 0 for none
  */
 public record Problem(
-        Fault fault, String detail, List<Pointer> errors, Map<String, Object> extra, int retryAfterSeconds) {
+        Fault fault,
+        String detail,
+        List<Pointer> errors,
+        List<String> suggestions,
+        Map<String, Object> extra,
+        int retryAfterSeconds) {
     public Problem {
         errors = List.copyOf(errors);
+        suggestions = List.copyOf(suggestions);
         extra = Map.copyOf(extra);
     }
 
@@ -29,7 +36,7 @@ public record Problem(
      */
     public static Problem of(Fault fault, String detail) {
         boolean waits = fault.status() == 429 || fault.status() == 503;
-        return new Problem(fault, detail, List.of(), Map.of(), waits ? 1 : 0);
+        return new Problem(fault, detail, List.of(), List.of(), Map.of(), waits ? 1 : 0);
     }
 
     public static Problem of(Fault fault) {
@@ -37,18 +44,31 @@ public record Problem(
     }
 
     public Problem errors(List<Pointer> pointers) {
-        return new Problem(fault, detail, pointers, extra, retryAfterSeconds);
+        return new Problem(fault, detail, pointers, suggestions, extra, retryAfterSeconds);
     }
 
     public Problem at(String pointer) {
         return errors(List.of(new Pointer(pointer, fault.name(), detail)));
     }
 
+    /**
+     * Names the parameters or members of the body that may solve the problem, each as {@code name} or {@code name=value}.
+     * The detail says in plain words what they do, and each client shows its own option or control for them.
+     */
+    public Problem suggest(String... parameters) {
+        return new Problem(fault, detail, errors, List.of(parameters), extra, retryAfterSeconds);
+    }
+
+    /** The same problem in other words. */
+    public Problem detail(String sentence) {
+        return new Problem(fault, sentence, errors, suggestions, extra, retryAfterSeconds);
+    }
+
     public Problem extra(Map<String, Object> members) {
-        return new Problem(fault, detail, errors, members, retryAfterSeconds);
+        return new Problem(fault, detail, errors, suggestions, members, retryAfterSeconds);
     }
 
     public Problem retryAfter(int seconds) {
-        return new Problem(fault, detail, errors, extra, seconds);
+        return new Problem(fault, detail, errors, suggestions, extra, seconds);
     }
 }

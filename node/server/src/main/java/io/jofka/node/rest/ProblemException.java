@@ -48,6 +48,11 @@ public final class ProblemException extends RuntimeException {
         };
     }
 
+    /** See {@link Problem#suggest}. */
+    public ProblemException suggest(String... parameters) {
+        return new ProblemException(problem.suggest(parameters), closing);
+    }
+
     public boolean isClosing() {
         return closing;
     }

@@ -115,6 +115,10 @@ public final class ProblemWriter {
             }
             generator.writeEndArray();
         }
+        if (!problem.suggestions().isEmpty()) {
+            generator.writeFieldName("suggestions");
+            writeValue(generator, problem.suggestions());
+        }
         for (Map.Entry<String, Object> member : problem.extra().entrySet()) {
             generator.writeFieldName(member.getKey());
             writeValue(generator, member.getValue());

@@ -92,9 +92,10 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 && !Objects.requireNonNullElse(
                         wanted.allowSkip(), wanted.to() == null || !OffsetSpec.isRelative(wanted.to()))) {
             throw BodyFields.invalid(
-                    "/allowSkip",
-                    "The group is further behind, so the reset would skip " + skipped + " unread record"
-                            + (skipped == 1 ? "" : "s") + ". To skip records, set allowSkip.");
+                            "/allowSkip",
+                            "The group is further behind, so the reset would skip " + skipped + " unread record"
+                                    + (skipped == 1 ? "" : "s") + ". Skipping must be allowed.")
+                    .suggest("allowSkip=true");
         }
     }
 

@@ -1,0 +1,34 @@
+package io.jofka.cli;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Names the options of a command for the parameters that a node suggests. */
+record Suggestions(CommandSpec command) {
+    /** The options whose names do not follow from those of their parameters. */
+    private static final Map<String, String> OTHER_NAMES =
+            Map.of("encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message", "topics", "--topic");
+
+    /** A sentence with a space before it, or nothing if the command has no option for any of them. */
+    String sentence(List<String> suggestions) {
+        List<String> options =
+                suggestions.stream().flatMap(each -> option(each).stream()).toList();
+        return options.isEmpty() ? "" : " Use " + String.join(" or ", options) + ".";
+    }
+
+    /** For {@code dateOrder=dmy}, this is {@code --date-order dmy}, and for {@code quotes=false} {@code --no-quotes}. */
+    Optional<String> option(String suggestion) {
+        String[] parts = suggestion.split("=", 2);
+        String value = parts.length == 1 ? "" : " " + (parts[1].isEmpty() ? "''" : parts[1]);
+        String words = parts[0].replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+        String name = (value.equals(" false") ? "--no-" : "--") + words;
+        return Stream.of(name, OTHER_NAMES.getOrDefault(parts[0], name))
+                .filter(each -> command.findOption(each) != null)
+                .map(each -> command.findOption(each).arity().max() == 0 ? each : each + value)
+                .findFirst();
+    }
+}
