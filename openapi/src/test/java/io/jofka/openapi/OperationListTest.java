@@ -29,13 +29,13 @@ class OperationListTest {
         assertThat(Files.readString(PAGE), is(wanted));
     }
 
-    /** One table for each tag, without the deprecated operations. */
+    /** One table for each tag. */
     private static String tables() {
         Map<String, StringBuilder> rowsByTag = new LinkedHashMap<>();
         for (Document.Operation operation : Document.load().operations()) {
             var node = operation.node();
             String tag = node.path("tags").path(0).asText();
-            if (!TAGS_WITH_OWN_PAGE.contains(tag) && !node.path("deprecated").asBoolean(false)) {
+            if (!TAGS_WITH_OWN_PAGE.contains(tag) ) {
                 rowsByTag
                         .computeIfAbsent(tag, _ -> new StringBuilder())
                         .append("| `%s %s` | %s%s | %s |\n"

@@ -42,10 +42,10 @@ final class RestoreCommand implements Callable<Integer> {
             paramLabel = "FOLDER|URL",
             arity = "0..1",
             description =
-                    "Like --source. Unless other options say what to restore, a FOLDER means --topic '*' --resume-queues, and a URL means --cluster.")
+                    "Short for --source. A URL without options that say what to restore means --cluster.")
     private @Nullable String shorthand;
 
-    @Option(names = "--source", paramLabel = "FOLDER|URL", description = BackupCommand.STORE)
+    @Option(names = "--source", paramLabel = "FOLDER|URL", description = BackupCommand.STORE + " Unless other options say what to restore, a FOLDER means all its topics.")
     private @Nullable String source;
 
     @Option(
@@ -143,63 +143,33 @@ final class RestoreCommand implements Callable<Integer> {
                 isCluster && hasSelection,
                 "--cluster restores everything, so it excludes --topic, --queue, --group and --access");
         Usage.rejectIf(
-                !isCluster && !hasSelection && shorthand == null,
+                !isCluster && !hasSelection && !isFolder && shorthand == null,
                 "say what to restore with --topic, --queue, --group, --access or --cluster");
         Usage.rejectIf(
                 offsetGap != null && (offsetGap < 0 || offsetGap > MAX_GAP),
                 "--offset-gap must be between 0 and " + MAX_GAP);
-        BackupChoice choice = new BackupChoice(isFolder ? null : from, generation, at);
-        if (isFolder && shorthand != null && !isCluster && queues.isEmpty() && groups.isEmpty()) {
-            return restoreShorthandFolder(Path.of(shorthand), choice);
-        }
-        BackupRestoreSpec spec = spec(choice, topics, resumesQueues);
-        BackupAdmin backups = main.admin().backups();
-        RestoreReport report = isFolder
-                ? restoreFolder(Path.of(Objects.requireNonNull(from)), spec)
-                : isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
-        new BackupOutput(main).report(verb(), report);
-        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
-    }
-
-    private String verb() {
-        return isDryRun ? "Would restore" : "Restored";
-    }
-
-    /** Leaves out what is not given, so that nodes of earlier versions accept it. */
-    private BackupRestoreSpec spec(BackupChoice choice, List<String> selected, boolean resumes) {
-        return new BackupRestoreSpec(
-                choice,
-                selected,
+        BackupRestoreSpec spec = new BackupRestoreSpec(
+                new BackupChoice(isFolder ? null : from, generation, at),
+                isFolder && !isCluster && !hasSelection ? List.of("*") : topics,
                 newName,
                 configs,
                 withoutGroups,
                 offsetGap,
                 acceptsLoss,
                 isForLaterRecords,
-                queues.isEmpty() ? null : queues,
-                groups.isEmpty() ? null : groups,
-                withAccess ? true : null,
-                prefix.isEmpty() ? null : prefix,
+                queues,
+                groups,
+                withAccess,
+                prefix,
                 replicas,
-                withoutSchemas ? true : null,
-                resumes ? true : null);
-    }
-
-    /** The form {@code restore FOLDER} keeps its defaults, its output and its exit codes. */
-    private int restoreShorthandFolder(Path folder, BackupChoice choice) throws IOException, InterruptedException {
-        RestoreReport report;
-        try {
-            report = restoreFolder(
-                    folder, spec(choice, topics.isEmpty() ? List.of("*") : topics, !withoutGroups && newName == null));
-        } catch (ProblemException e) {
-            if (e.isOutcomeUnknown()) {
-                throw new StoppedException(ExitCode.PARTLY, main.errorMessage(e), e);
-            }
-            main.warn(e);
-            throw new StoppedException(ExitCode.INPUT, "Nothing was restored.", e);
-        }
-        new BackupOutput(main).summary(verb(), Objects.requireNonNull(report.content()));
-        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.INPUT).number();
+                withoutSchemas,
+                resumesQueues);
+        BackupAdmin backups = main.admin().backups();
+        RestoreReport report = isFolder
+                ? restoreFolder(Path.of(Objects.requireNonNull(from)), spec)
+                : isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
+        new BackupOutput(main).report(isDryRun ? "Would restore" : "Restored", report);
+        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     private RestoreReport restoreFolder(Path folder, BackupRestoreSpec spec) throws IOException, InterruptedException {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 @Command(name = "tier", addMethodSubcommands = false, description = "Show and manage tiered storage.")
@@ -52,9 +51,9 @@ final class TierCommands {
         }
     }
 
-    @Command(description = "Check that a restored cluster no longer needs its source. Changes nothing.")
-    void adopt(@Option(names = "--force", description = "Has no effect.") boolean force) {
-        main.admin().tier().adopt(force);
+    @Command(description = "Check that a restored cluster has copied all tiered records from the source of its restore. Changes nothing.")
+    void adopt() {
+        main.admin().tier().adopt();
         main.out().printMessage("This cluster no longer needs the source of its restore.");
     }
 }

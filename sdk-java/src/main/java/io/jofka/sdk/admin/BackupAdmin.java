@@ -3,27 +3,18 @@ package io.jofka.sdk.admin;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupContent;
-import io.jofka.api.model.BackupCut;
-import io.jofka.api.model.BackupCutSpec;
-import io.jofka.api.model.BackupDetails;
 import io.jofka.api.model.BackupInfo;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupList;
-import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.BackupTransfer;
 import io.jofka.api.model.BackupTransferSpec;
-import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.SavedSchedules;
-import io.jofka.api.model.UsedOffsets;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -129,72 +120,5 @@ public final class BackupAdmin {
                                 AdminRequests.path("/backups/transfers/{}/content?call={}", id, call)))
                         .header("Accept", "application/octet-stream"))
                 .body();
-    }
-
-    /**
-     * Pauses the compaction of the topics for two minutes.
-     *
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public void pin(BackupPin pin) {
-        calls.change("POST", "/backups/pins", pin);
-    }
-
-    /**
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public BackupCut cut(List<String> topics) {
-        return calls.sendIdempotent(BackupCut.class, "POST", "/backups/cuts", new BackupCutSpec(topics));
-    }
-
-    /**
-     * The queue must be paused, and reset to the offsets of the cut.
-     *
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public void restoreOpenRecords(String queue, OpenRecordsPage page) {
-        calls.change("POST", AdminRequests.path("/queues/{}/open-records", queue), page);
-    }
-
-    /**
-     * Sets the schedules of a cut, which continue after their last saved records. Call it after the topic is restored.
-     *
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public void restoreSchedules(String queue, SavedSchedules schedules) {
-        calls.change("POST", AdminRequests.path("/queues/{}/saved-schedules", queue), schedules);
-    }
-
-    /**
-     * Call after the records are restored.
-     *
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public void restoreDetails(BackupDetails details) {
-        calls.change("POST", "/backups/details", details);
-    }
-
-    /**
-     * Returns the number of the restore.
-     *
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public long restoreKeys(BackupKeys keys) {
-        return Objects.requireNonNull(calls.sendIdempotent(BackupKeys.class, "POST", "/backups/keys", keys)
-                .restore());
-    }
-
-    /**
-     * @deprecated a node makes and restores the backup in a folder; see {@link #startTransfer}
-     */
-    @Deprecated
-    public UsedOffsets usedOffsets() {
-        return calls.get(UsedOffsets.class, "/backups/used-offsets");
     }
 }

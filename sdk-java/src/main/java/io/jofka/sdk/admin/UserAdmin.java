@@ -4,7 +4,6 @@ import static io.jofka.sdk.admin.AdminRequests.path;
 
 import io.jofka.api.model.Principal;
 import io.jofka.api.model.User;
-import io.jofka.api.model.UserCredentials;
 import io.jofka.api.model.UserPage;
 import io.jofka.api.model.UserSpec;
 import java.util.List;
@@ -35,16 +34,6 @@ public final class UserAdmin {
     /** Creates a user or sets a new random password, which the result contains. */
     public User setNewPassword(String user) {
         return calls.change(User.class, "PUT", path(USER, user), new UserSpec(null, null));
-    }
-
-    /** Returns the password hashes of a user, for a backup. */
-    public UserCredentials credentials(String user) {
-        return calls.get(UserCredentials.class, path(USER + "/credentials", user));
-    }
-
-    /** Creates a user, or sets the password, from its hashes. */
-    public User setCredentials(String user, UserCredentials credentials) {
-        return calls.sendIdempotent(User.class, "PUT", path(USER + "/credentials", user), credentials);
     }
 
     public void delete(String user) {

@@ -1,5 +1,6 @@
 package io.jofka.tests.cli;
 
+import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
@@ -9,8 +10,6 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.api.batch.BatchBuilder;
-import io.jofka.api.batch.Compression;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
@@ -18,7 +17,6 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,9 +230,9 @@ class BackupIT {
 
     @Test
     void recordsOffsetsAndGroupsAreTheSameAfterwards() {
-        String done = "Restored 6 topics with 2,767 records, and the offsets of 3 groups.\n";
-        assertThat(restore("").orFail(), startsWith(done));
-        assertThat("repeated", restore("").orFail(), allOf(startsWith(done), containsString("stays as it is")));
+        String done = ": 6 topics with 2,767 records, 3 groups.\n";
+        assertThat(restore("").orFail(), allOf(startsWith("Restored"), containsString(done)));
+        assertThat("repeated", restore("").orFail(), stringContainsInOrder(done, "stays as it is"));
         for (String topic : List.of("codecs", "stamped", "trimmed", "large", "compacted")) {
             int partitions = topic.equals("codecs") ? CODECS.size() : 1;
             assertThat(topic, records(target, topic, partitions), is(records(source, topic, partitions)));
@@ -288,14 +286,14 @@ class BackupIT {
                 .orFail();
         Commands.Result refused = restore(" --prefix other.");
         assertThat(refused.err(), containsString("Topic other.codecs exists and has other records than the backup."));
-        assertThat(refused.exit(), is(5));
+        assertThat(refused.exit(), is(1));
         assertThat(target.api().get("/topics/other.trimmed").status(), is(404));
     }
 
     @Test
     @Tag("extended")
     void aDryRunFindsAllObstaclesAndChangesNothing() {
-        assertThat(restore(" --prefix dry. --dry-run").orFail(), startsWith("Would restore 6 topics"));
+        assertThat(restore(" --prefix dry. --dry-run").orFail(), stringContainsInOrder("Would restore", ": 6 topics"));
         target.api().createTopic("dry.empty", 1, Map.of());
         target.api().createTopic("dry.large", 2, Map.of());
         Commands.Result refused = restore(" --prefix dry.");
@@ -303,13 +301,12 @@ class BackupIT {
                 refused.err(),
                 allOf(
                         containsString("dry.empty exists with 1 partition;"),
-                        containsString("dry.large exists with 2 partitions;"),
-                        containsString("Nothing was restored.")));
+                        containsString("dry.large exists with 2 partitions;")));
         assertThat(
                 target.api().get("/topics?namePrefix=dry.").json().get("total").asInt(), is(2));
         assertThat(
                 restore(" --prefix dry. --topic 'tr*'").orFail(),
-                is("Restored 1 topic with 1,766 records, and the offsets of 1 group.\n"));
+                stringContainsInOrder("Restored", ": 1 topic with 1,766 records, 1 group.\n"));
         assertThat(restore(" --topic none").err(), containsString("no topic that matches 'none'"));
     }
 
@@ -325,7 +322,7 @@ class BackupIT {
                     .send(
                             "PUT",
                             "/users/ann",
-                            BodyPublishers.ofString("{}"),
+                            BodyPublishers.ofString("{\"password\":\"ann-secret\"}"),
                             Map.of("Content-Type", "application/json"))
                     .orFail();
             shell.run(
@@ -362,8 +359,9 @@ class BackupIT {
                     configs(fresh, "scans").toString(),
                     is("{\"max.message.bytes\":\"5000000\",\"retention.ms\":\"-1\"}"));
             assertThat(records(fresh, "scans", 1), contains(startsWith("0@1 ")));
-            shell.run("jofka restore saved --access").orFail();
-            for (String path : List.of("/users/ann/credentials", "/acls", "/quotas")) {
+            shell.run("jofka restore --source saved --access").orFail();
+            fresh.api().post("/session", "{\"user\":\"ann\",\"password\":\"ann-secret\"}").orFail();
+            for (String path : List.of("/users/ann", "/acls", "/quotas")) {
                 assertThat(fresh.api().get(path).json(), is(old.api().get(path).json()));
             }
         }
@@ -392,7 +390,7 @@ class BackupIT {
             assertThat(shell.run(saver + "backup some --topic shop -u saver").orFail(), startsWith("Saved 1 topic"));
             assertThat(
                     shell.run(saver + "restore some --prefix x -u saver").err(),
-                    allOf(containsString("no right to write topic 'xshop'"), containsString("Nothing was restored.")));
+                    containsString("no right to write topic 'xshop'"));
             shell.run(
                             "JOFKA_PASSWORD=admin-secret jofka topic create app.state -c cleanup.policy=compact -u admin && JOFKA_PASSWORD=admin-secret jofka acl allow saver all topic app.state -u admin")
                     .orFail();
@@ -425,32 +423,15 @@ class BackupIT {
     @Tag("extended")
     void offsetsBeyondTheRangeOfSequenceNumbersAreKept() {
         source.api().createTopic("far", 1, Map.of());
-        long producer = source.api()
-                .post("/producers", "")
-                .orFail()
-                .json()
-                .get("producerId")
-                .asLong();
-        int gap = 1 << 28;
-        for (int i = 0; i < 20; i++) {
-            BatchBuilder batch =
-                    new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, (i * gap) & Integer.MAX_VALUE);
-            batch.skip(gap);
-            ByteBuffer built = batch.build(0, -1);
-            byte[] bytes = new byte[built.remaining()];
-            built.get(bytes);
-            source.api()
-                    .post(
-                            "/topics/far/partitions/0/batches?gaps=true",
-                            bytes,
-                            Map.of("Content-Type", "application/vnd.jofka.record-batches"))
-                    .orFail();
-        }
+        long gap = 20L << 28;
+        new Shell(source, scratch)
+                .run("jofka backup near --topic far && jofka topic delete far && jofka restore near --offset-gap " + gap)
+                .orFail();
         source.api()
                 .post("/topics/far/records", "{\"records\":[{\"value\":1}]}")
                 .orFail();
         new Shell(source, scratch).run("jofka backup far --topic far").orFail();
         new Shell(target, scratch).run("jofka restore far").orFail();
-        assertThat(records(target, "far", 1), contains(startsWith("0@" + 20L * gap + " ")));
+        assertThat(records(target, "far", 1), contains(startsWith("0@" + gap + " ")));
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.tests.cli;
 
+import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
@@ -42,7 +43,7 @@ class OfflinePartitionIT {
                     containsString("Damage: Partition fragile-0"));
             assertThat(
                     shell.run("jofka restore all --topic sound --dry-run").orFail(),
-                    startsWith("Would restore 1 topic with 1 record"));
+                    stringContainsInOrder("Would restore", ": 1 topic with 1 record"));
             assertThat(
                     shell.run("jofka backup rest --topic sound").orFail(), startsWith("Saved 1 topic with 1 record"));
         } finally {

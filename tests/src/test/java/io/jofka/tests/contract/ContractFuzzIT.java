@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,17 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ContractFuzzIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 2_000);
 
-    /** These need the objects of a lost cluster, as in {@code LostClusterIT}. Planned operations need not succeed either. */
-    private static final Set<String> NEVER_SUCCEED = Set.of("restoreCluster");
-
     @Test
     void oneNodeAnswersAsTheDocumentSays(@TempDir Path store, @TempDir Path links) throws IOException {
         try (Receiver webhook = new Receiver(_ -> 200);
                 TestNode source = startSource(links);
                 TestNode node = TestNode.start(withAllFeatures(NodeOptions.fresh("fuzz"), webhook, store, links))) {
-            Set<String> unserved = new TreeSet<>(NEVER_SUCCEED);
-            unserved.addAll(Examples.ONLY_IN_A_CLUSTER);
-            fuzz(1, List.of(node.rest()), webhook, source, unserved);
+            fuzz(1, List.of(node.rest()), webhook, source, Examples.ONLY_IN_A_CLUSTER);
         }
     }
 
@@ -50,7 +44,7 @@ class ContractFuzzIT {
                 TestCluster cluster =
                         TestCluster.embedded("fuzz", 3, options -> withAllFeatures(options, webhook, store, links))) {
             cluster.awaitOnline();
-            fuzz(2, cluster.rest(), webhook, source, NEVER_SUCCEED);
+            fuzz(2, cluster.rest(), webhook, source, Set.of());
         }
     }
 

@@ -93,8 +93,7 @@ final class Examples {
         send("finishUpgrade", "", "");
         send("createRaftSnapshot", "", "");
         send("setBalanceMode", "", "{'mode':'propose'}");
-        // this cannot succeed here, but has wrong variants
-        fuzz.attempt(call("restoreCluster", "", "{'url':'none'}"));
+        
     }
 
     private void records() {
@@ -190,16 +189,7 @@ final class Examples {
         send("deleteSchedule", "schedule=digest", "");
         send("deleteQueuePush", "queue=pushed", "");
         send("setQueue", "queue=pushed", "{'configs':{'queue.paused':true}}");
-        send("restoreOpenRecords", "queue=pushed", "{'topic':'box','partition':0,'open':''}");
-        send("restoreSchedules", "queue=pushed", "{'topic':'box','progress':[]}");
         send("deleteQueue", "queue=pushed", "");
-        send("pinTopics", "", "{'id':'nightly','topics':['box']}");
-        send("createCut", "", "{'topics':['box']}");
-        send(
-                "restoreDetails",
-                "",
-                "{'gaps':[],'offsets':[{'name':'restored','topic':'box','partition':0,'offset':0,'open':[],'metadata':'m'}],'groups':[]}");
-        send("restoreKeys", "", "{'nextProducerId':0}");
         send("createBackup", "", "");
         send("verifyBackup", "", "{}");
         send("restoreBackup", "", "{'topics':['box'],'newName':'restored-box'}");
@@ -230,8 +220,7 @@ final class Examples {
 
     private void security() {
         send("setUser", "", "{'password':'a long password'}");
-        JsonNode credentials = send("getUserCredentials", "", "");
-        send("setUserCredentials", "user=bob", "{'items':" + credentials.path("items") + "}");
+        send("setUser", "user=bob", "{}");
         send("deleteUser", "user=bob", "");
         send("createSession", "", "{'user':'ann','password':'a long password'}");
         send("deleteSession", "", "");

@@ -66,7 +66,7 @@ class QueueCommandsIT {
         assertThat(shell.run("jofka queue redrive jobs jobs:0:2").orFail(), containsString("Redrove 1 record."));
         assertThat(shell.run("jofka queue pause absent").exit(), is(1));
 
-        shell.run("jofka backup saved --topic jobs && jofka restore saved --prefix copy.")
+        shell.run("jofka backup saved --topic jobs && jofka restore saved --prefix copy. --resume-queues")
                 .orFail();
         TestQueue copy = new TestQueue(node.api(), "copy.jobs");
         assertThat(copy.describe().path("configs"), is(queue.describe().path("configs")));
@@ -77,7 +77,7 @@ class QueueCommandsIT {
                 shell.run("jofka queue peek copy.jobs --state dead").orFail(),
                 stringContainsInOrder("copy.jobs:0:1", "exited with 65", "copy.jobs:0:3", "longer than"));
         copy.acknowledge(records, "").orFail();
-        shell.run("jofka restore saved --prefix copy.").orFail();
+        shell.run("jofka restore saved --prefix copy. --resume-queues").orFail();
         assertThat("a second restore leaves the queue as it is", copy.receive(10, 0), empty());
     }
 
@@ -89,7 +89,7 @@ class QueueCommandsIT {
                 node.api(), "ordered", 1, "'queue.order':'key','errors.deadletterqueue.topic.name':'unsaved'");
         queue.produce(3, i -> "{'key':'a'" + (i == 1 ? ",'delayMs':3600000}" : "}"));
         shell.run(
-                        "jofka queue work ordered --end -- true && jofka backup saved --topic ordered && jofka restore saved --prefix copy.")
+                        "jofka queue work ordered --end -- true && jofka backup saved --topic ordered && jofka restore saved --prefix copy. --resume-queues")
                 .orFail();
         new TestQueue(node.api(), "copy.ordered").awaitCount("waitingForKey", 1);
 

@@ -240,7 +240,7 @@ class ScheduleRestoreIT {
         queue.put("/schedules/close", "{'cron':'@daily','paused':true}").orFail();
         cli("backup DIR/history --topic history");
 
-        cli("restore DIR/history --prefix new- --config max.message.bytes=100000");
+        cli("restore DIR/history --prefix new- --resume-queues --config max.message.bytes=100000");
         TestQueue restored = new TestQueue(node.api(), "new-history");
         assertThat(isPaused("new-history", "close"), is(true));
         assertThat(restored.put("/schedules/gone", old).text(), containsString("its times would run again"));

@@ -166,7 +166,7 @@ class MovingSchemasIT {
             for (String members : List.of("\"id\":77,\"guid\":\"" + goneGuid + "\"", "\"id\":5")) {
                 importOther(target, members).orFail();
                 for (String selection : List.of("", " --topic orphans")) {
-                    assertThat(cli.run("restore DIR/all" + selection).failed(5), containsString("deleted permanently"));
+                    assertThat(cli.run("restore DIR/all" + selection).failed(1), containsString("deleted permanently"));
                 }
                 assertThat(target.api().get("/topics/orphans").status(), is(404));
                 cli.run("restore DIR/all --topic orders --dry-run").ok();
@@ -294,7 +294,7 @@ class MovingSchemasIT {
             assertThat(
                     new EmbeddedCli(target.rest(), old.folder())
                             .run("restore DIR/all")
-                            .failed(5),
+                            .failed(1),
                     containsString("subject 'orders-value' references is another schema here"));
             assertThat(registry(target), is(before));
             assertThat(target.api().get("/topics/orders").status(), is(404));
@@ -314,7 +314,7 @@ class MovingSchemasIT {
             cli.run("acl allow ann all topic orders" + ann.replace("ann", "admin"))
                     .ok();
             assertThat(
-                    cli.run("restore DIR/all --topic orders" + ann).failed(5), containsString("Nothing was restored"));
+                    cli.run("restore DIR/all --topic orders" + ann).failed(1), containsString("no right"));
             cli.run("restore DIR/all" + ann.replace("ann", "admin")).ok();
             assertThat(cli.run("consume orders -e" + ann).ok(), endsWith(VALUE));
             assertThat(

@@ -225,19 +225,9 @@ class TypedGateIT {
     }
 
     @Test
-    void trustedBatchesAreCheckedTooAndTheReasonsAreLimited() {
-        TypedTopic topic = topic("trusted", "'schema.value':'id'");
-        long producer = node.api()
-                .post("/producers", "")
-                .orFail()
-                .json()
-                .required("producerId")
-                .asLong();
-        Rest.Answer answer = topic.postBatch(
-                "?gaps=true",
-                new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, 0),
-                hex("31"),
-                5_000);
+    void theReasonsForALargeBatchAreLimited() {
+        TypedTopic topic = topic("large", "'schema.value':'id'");
+        Rest.Answer answer = topic.postBatch(new BatchBuilder(Compression.NONE, -1), hex("31"), 5_000);
         assertThat(answer.problem(), is("invalid-record"));
         assertThat(answer.json().path("errors").size(), is(100));
     }
@@ -252,8 +242,7 @@ class TypedGateIT {
                 .json()
                 .required("producerId")
                 .asLong();
-        BiFunction<Integer, byte[], Rest.Answer> send = (sequence, value) -> topic.postBatch(
-                "", new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, sequence), value, 1);
+        BiFunction<Integer, byte[], Rest.Answer> send = (sequence, value) -> topic.postBatch( new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, sequence), value, 1);
         send.apply(0, hex("31")).orFail();
         topic.configure("schema.value", "full");
         send.apply(1, framed(id, "02")).orFail();

@@ -183,7 +183,7 @@ class LostClusterIT {
                             containsString("Queue mailer has a webhook, and is paused")));
             assertThat(run(node, ann + "consume orders --end").orFail(), containsString("committed"));
             assertThat(run(node, ann + "restore --dry-run " + url()).err(), containsString("Only a super user"));
-            assertThat(run(node, ann + "tier adopt --force").err(), containsString("Only a super user"));
+            assertThat(run(node, ann + "tier adopt").err(), containsString("Only a super user"));
             assertThat(run(node, admin + "user list").orFail(), not(containsString("gone")));
             node.awaitLog("restoreCluster");
             run(node, admin + "topic delete orders && " + admin + "backup").orFail();
@@ -212,7 +212,7 @@ class LostClusterIT {
                 restore(node, chosen).err(),
                 allOf(containsString("The restore is unfinished"), containsString("User setup is deleted")));
         assertThat(get(node, "/tier").toString(), containsString("no backups are made"));
-        assertThat(node.api().post("/tier/adopt?force=true", "").status(), is(412));
+        assertThat(node.api().post("/tier/adopt", "").status(), is(412));
         assertThat(
                 node.api()
                         .post("/topics/mails/records?timeoutMs=2000", json("{'records':[{'value':'early'}]}"))
@@ -265,7 +265,7 @@ class LostClusterIT {
     private static List<String> metadata(Rest api) {
         List<String> all = new ArrayList<>();
         for (String path : List.of(
-                "/users/ann/credentials",
+                "/users/ann",
                 "/acls",
                 "/quotas",
                 "//subjects/notes-value/versions/1",

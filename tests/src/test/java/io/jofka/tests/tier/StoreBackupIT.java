@@ -470,13 +470,7 @@ class StoreBackupIT {
                             .path("lagRecords")
                             .asLong(),
                     is(1L));
-            String falseGap =
-                    "{'gaps':[{'topic':'orders','partition':0,'startOffset':1,'endOffset':1000000002}],'offsets':[],'groups':[]}";
-            assertThat(
-                    restored.api()
-                            .post("/backups/details", falseGap.replace('\'', '"'))
-                            .text(),
-                    containsString("has not skipped"));
+            
             post(restored, "/topics/orders/partitions/0/truncate", "{'beforeOffset':1000000001}");
             assertThat(cli(restored, "consume orders --group g --from latest --end --format value"), is("new\n"));
             assertThat(

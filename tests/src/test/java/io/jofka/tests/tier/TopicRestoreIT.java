@@ -111,7 +111,7 @@ class TopicRestoreIT {
             }
         }
         assertThat(
-                cli("restore DIR/cut --topic mails").failed(5),
+                cli("restore DIR/cut --topic mails").failed(1),
                 containsString("mails-0: Offsets 0 to 0 are unreadable"));
         run("restore DIR/cut --topic stock");
         assertThat(cli("consume stock --end --format value").ok(), is("v\n"));

@@ -6,18 +6,12 @@ import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupContent;
-import io.jofka.api.model.BackupCut;
-import io.jofka.api.model.BackupCutSpec;
-import io.jofka.api.model.BackupDetails;
 import io.jofka.api.model.BackupInfo;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.api.model.BackupList;
-import io.jofka.api.model.BackupPin;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.UsedOffsets;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.rest.CallerAccess;
@@ -28,8 +22,6 @@ import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.security.ChangeAudit;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.ClientCuts;
-import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.folder.Transfers;
 import io.jofka.node.tier.restore.BackupCatalog;
 import io.jofka.node.tier.restore.RestoreRequest;
@@ -46,7 +38,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongPredicate;
@@ -59,8 +50,6 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public final class BackupsResource {
     private final ChangeAudit audit;
-    private final ClientCuts cuts;
-    private final ClientRestores clients;
     private final Backups backups;
     private final BackupCatalog catalog;
     private final Restores restores;
@@ -69,14 +58,13 @@ public final class BackupsResource {
     @Inject
     BackupsResource(
             Platform platform,
-            ClientCuts cuts,
+            
             Backups backups,
             BackupCatalog catalog,
             Restores restores,
             Transfers transfers) {
         this.audit = new ChangeAudit(platform.security().audit());
-        this.cuts = cuts;
-        this.clients = new ClientRestores(cuts.cuts().cluster());
+        
         this.backups = backups;
         this.catalog = catalog;
         this.restores = restores;
@@ -166,42 +154,6 @@ public final class BackupsResource {
             CallerAccess.current().requireQuota(key);
             CallerAccess.current().recordUsage(key, bytes);
         }
-    }
-
-    @POST
-    @Path("/pins")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public Response pin(BackupPin pin) {
-        cuts.pin(pin);
-        return Response.noContent().build();
-    }
-
-    @POST
-    @Path("/cuts")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public BackupCut cut(BackupCutSpec spec) {
-        return cuts.cut(spec);
-    }
-
-    @POST
-    @Path("/details")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreDetails(BackupDetails details) {
-        clients.restore(details);
-        return Response.noContent().build();
-    }
-
-    @POST
-    @Path("/keys")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public BackupKeys restoreKeys(BackupKeys keys) {
-        return audited("restoreKeys", "", () -> clients.restore(keys));
-    }
-
-    @GET
-    @Path("/used-offsets")
-    public UsedOffsets usedOffsets() {
-        return clients.usedOffsets();
     }
 
     <T> T audited(String operation, String details, Supplier<T> change) {

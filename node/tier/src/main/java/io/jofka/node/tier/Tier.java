@@ -18,7 +18,6 @@ import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.backup.ClientCuts;
 import io.jofka.node.tier.backup.Cuts;
 import io.jofka.node.tier.backup.RetainingStore;
 import io.jofka.node.tier.folder.Transfers;
@@ -240,7 +239,7 @@ public final class Tier implements NodeFeature {
                                 report.localReport().toByteArray()));
         context.extensions().storeReadiness(report::isReady);
         context.extensions()
-                .provide(ClientCuts.class, new ClientCuts(cuts))
+                
                 .provide(Backups.class, backups)
                 .provide(BackupCatalog.class, catalog)
                 .provide(Restores.class, restores)

@@ -1,22 +1,15 @@
 package io.jofka.node.tier;
 
-import io.jofka.api.model.BackupChoice;
-import io.jofka.api.model.BackupRestoreSpec;
-import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.RestoreSpec;
 import io.jofka.api.model.TierGenerations;
 import io.jofka.api.model.TierStatus;
 import io.jofka.node.tier.restore.BackupCatalog;
 import io.jofka.node.tier.restore.Restores;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
@@ -50,17 +43,8 @@ public final class TierResource {
     }
 
     @POST
-    @Path("/restore")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public RestoreReport restore(RestoreSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
-        BackupChoice newest = new BackupChoice(spec.url(), spec.generation(), null);
-        return backups.restore(
-                new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss(), null), dryRun);
-    }
-
-    @POST
     @Path("/adopt")
-    public Response adopt(@QueryParam("force") @DefaultValue("false") boolean force) {
+    public Response adopt() {
         var _ = backups.audited("adoptGenerations", "", restores::requireSourceUnneeded);
         return Response.noContent().build();
     }

@@ -3,8 +3,6 @@ package io.jofka.node.admin.rest;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Principal;
 import io.jofka.api.model.User;
-import io.jofka.api.model.UserCredential;
-import io.jofka.api.model.UserCredentials;
 import io.jofka.api.model.UserPage;
 import io.jofka.api.model.UserSpec;
 import io.jofka.node.access.AclOperation;
@@ -14,7 +12,6 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
-import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
@@ -39,8 +36,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -128,73 +123,6 @@ public final class UsersResource {
         return Response.noContent()
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                 .build();
-    }
-
-    @GET
-    @Path("/users/{user}/credentials")
-    public UserCredentials credentials(@PathParam("user") String user) {
-        protectSuperUser(user);
-        return new UserCredentials(
-                accounts.users().credentials(requireUser(user).name()).values().stream()
-                        .map(one -> new UserCredential(
-                                one.mechanism().text(), one.salt(), one.storedKey(), one.serverKey(), one.iterations()))
-                        .toList());
-    }
-
-    @PUT
-    @Path("/users/{user}/credentials")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public Response setCredentials(
-            @PathParam("user") String user,
-            UserCredentials body,
-            @QueryParam("timeoutMs") @DefaultValue("15000") int timeoutMs) {
-        protectSuperUser(user);
-        requirePasswordOfSelf(user);
-        List<ScramCredential> credentials = new ArrayList<>();
-        for (UserCredential one : BodyFields.list("items", body.items(), ScramMechanism.values().length)) {
-            credentials.add(credential(one, "/items/" + credentials.size()));
-        }
-        if (credentials.isEmpty()) {
-            throw BodyFields.invalid("/items", "Send at least one credential.");
-        }
-        // the old password must not remain valid for another mechanism
-        List<ScramMechanism> others = accounts.users().credentials(user).keySet().stream()
-                .filter(mechanism -> credentials.stream().noneMatch(one -> one.mechanism() == mechanism))
-                .toList();
-        MetadataChanges.Done<String> done = changes.await(
-                accounts.alter(List.of(new UserChange(user, credentials, others)), timeoutMs), timeoutMs, "");
-        return Response.ok(view(accounts.users(), done.value(), null))
-                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
-                .build();
-    }
-
-    private static ScramCredential credential(UserCredential given, String pointer) {
-        ScramMechanism mechanism = ScramMechanism.named(
-                        BodyFields.text(pointer + "/mechanism", given.mechanism(), MAX_PASSWORD))
-                .orElseThrow(() -> BodyFields.invalid(
-                        pointer + "/mechanism", "The mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512."));
-        ScramCredential credential = ScramCredential.ofKeys(
-                mechanism,
-                base64(pointer + "/salt", given.salt()),
-                base64(pointer + "/storedKey", given.storedKey()),
-                base64(pointer + "/serverKey", given.serverKey()),
-                given.iterations());
-        int keyBytes = mechanism.hash(new byte[0]).length;
-        if (credential.storedKeyBytes().length != keyBytes || credential.serverKeyBytes().length != keyBytes) {
-            throw BodyFields.invalid(pointer, "The keys of " + mechanism.text() + " must have " + keyBytes + " bytes.");
-        }
-        credential.fault().ifPresent(fault -> {
-            throw BodyFields.invalid(pointer, "The credential is invalid: " + fault + ".");
-        });
-        return credential;
-    }
-
-    private static byte[] base64(String pointer, String text) {
-        try {
-            return Base64.getDecoder().decode(BodyFields.text(pointer, text, 2 * MAX_PASSWORD));
-        } catch (IllegalArgumentException e) {
-            throw BodyFields.invalid(pointer, "The value must be in Base64.");
-        }
     }
 
     /** Users may see themselves and set their own passwords; for others, this needs a right on the cluster. */

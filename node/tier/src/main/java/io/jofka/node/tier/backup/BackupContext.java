@@ -5,7 +5,6 @@ import static io.jofka.node.rest.ProblemException.valueOrThrow;
 import com.google.protobuf.ByteString;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.CutReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;

@@ -100,7 +100,7 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
             Omissions omissions) {}
 
     /** Fails unless everything can be read. */
-    Cut take(Predicate<TopicImage> selection, int timeoutMs) {
+    private Cut take(Predicate<TopicImage> selection, int timeoutMs) {
         AtomicInteger holdMs = new AtomicInteger(FIRST_HOLD_MS);
         return cluster.withRetries(timeoutMs, () -> attempt(selection, holdMs, new Omissions(false)));
     }

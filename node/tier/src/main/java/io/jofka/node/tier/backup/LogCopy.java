@@ -3,7 +3,6 @@ package io.jofka.node.tier.backup;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchRewriter;
-import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;

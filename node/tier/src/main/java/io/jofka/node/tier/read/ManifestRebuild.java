@@ -2,7 +2,7 @@ package io.jofka.node.tier.read;
 
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.CutReader;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;

@@ -3,7 +3,7 @@ package io.jofka.node.tier.restore;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.CutReader;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;

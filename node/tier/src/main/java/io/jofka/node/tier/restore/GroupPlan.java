@@ -20,7 +20,6 @@ import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContext;
-import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
 import java.util.ArrayList;
@@ -137,7 +136,7 @@ record GroupPlan(
         Map<String, String> own = input.ownImage().nodeConfigs(NamedConfigs.GROUP.key(name));
         Map<String, String> missing = Map.copyOf(Maps.filterKeys(
                 input.savedImage().nodeConfigs(NamedConfigs.GROUP.key(savedName)),
-                key -> ClientRestores.isGroupSetting(key) && !own.containsKey(key)));
+                key -> isGroupSetting(key) && !own.containsKey(key)));
         try {
             if (!missing.isEmpty()) {
                 CallerAccess.current().require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, name);
@@ -148,6 +147,11 @@ record GroupPlan(
             notes.add(RestoreRun.omission("The settings of group " + name + " are not restored", e));
             return Map.of();
         }
+    }
+
+    /** Excludes queue settings, which need further permissions and are restored with their queue. */
+    private static boolean isGroupSetting(String key) {
+        return key.startsWith("consumer.") || key.startsWith("streams.");
     }
 
     BackupGroup content() {

@@ -2,8 +2,6 @@ package io.jofka.node.tier.restore;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
-import io.jofka.api.batch.BatchAppender;
-import io.jofka.api.batch.BatchReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
@@ -13,7 +11,6 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.proto.SavedLog;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,7 +28,7 @@ record LogRestore(BackupContext cluster, SourceBackup source, TopicPlan topic, S
     SavedLog run(long producer, LongConsumer progress, Consumer<SourceBackup.BackupObject> damaged) {
         PartitionOffsets before = cluster.withRetries(TIMEOUT_MS, this::settledOffsets);
         BatchAppender appender = new BatchAppender(
-                (batch, _) -> cluster.withRetries(TIMEOUT_MS, () -> append(batch)),
+                batch -> cluster.withRetries(TIMEOUT_MS, () -> append(batch)),
                 name(),
                 producer,
                 // later copies of a batch, as by compaction, must fit the final limit
@@ -67,7 +64,7 @@ record LogRestore(BackupContext cluster, SourceBackup source, TopicPlan topic, S
         progress.accept(BackupContents.bytes(log)
                 - lacking.stream().mapToLong(SourceBackup.BackupObject::bytes).sum());
         for (SourceBackup.Fetched fetched : source.fetch(lacking)) {
-            if (!source.read(fetched, batch -> add(appender, batch))) {
+            if (!source.read(fetched, appender::append)) {
                 damaged.accept(fetched.piece());
             }
             progress.accept(fetched.piece().bytes());
@@ -108,20 +105,8 @@ record LogRestore(BackupContext cluster, SourceBackup source, TopicPlan topic, S
         };
     }
 
-    private static void add(BatchAppender appender, BatchReader batch) {
-        try {
-            appender.append(batch);
-        } catch (IOException e) {
-            throw BackupContext.rejection(String.valueOf(e.getMessage()));
-        }
-    }
-
     private static void skipTo(BatchAppender appender, long offset) {
-        try {
-            appender.skipTo(offset);
-            appender.flush();
-        } catch (IOException e) {
-            throw BackupContext.rejection(String.valueOf(e.getMessage()));
-        }
+        appender.skipTo(offset);
+        appender.flush();
     }
 }

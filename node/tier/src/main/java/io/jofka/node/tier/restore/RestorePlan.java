@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.RestoredPartition;
@@ -14,7 +15,6 @@ import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
-import io.jofka.node.tier.backup.ClientRestores;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.SavedLog;
 import java.time.Instant;
@@ -45,6 +45,8 @@ record RestorePlan(
         Optional<List<SavedLog>> keys,
         Readers readers,
         Findings findings) {
+    private static final long MAX_PRODUCER_ID = 1_000 * RecoveryMargins.PRODUCER_IDS;
+
     RestorePlan {
         Set<String> names = new HashSet<>();
         for (TopicPlan topic : topics) {
@@ -123,7 +125,7 @@ record RestorePlan(
                 || input.backup().getLacksIds()
                 || topics.stream().noneMatch(TopicPlan::isWritten)) {
             return Optional.empty();
-        } else if (input.savedImage().nextProducerId() > ClientRestores.MAX_PRODUCER_ID) {
+        } else if (input.savedImage().nextProducerId() > MAX_PRODUCER_ID) {
             throw BackupContext.rejection("The producer ids of the backup are invalid.");
         } else if (!CallerAccess.current()
                 .isVisible(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name())) {

@@ -6,7 +6,7 @@ import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.CutReader;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.records.read.AbortedFilter;

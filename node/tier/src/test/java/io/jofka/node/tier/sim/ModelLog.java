@@ -7,7 +7,7 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.ControlRecord;
-import io.jofka.api.batch.CutReader;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;

@@ -1,25 +1,28 @@
-package io.jofka.api.batch;
+package io.jofka.node.tier.restore;
 
-import java.io.IOException;
+import io.jofka.node.tier.backup.BackupContext;
+import java.util.function.ToLongFunction;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.BatchFields;
 import java.nio.ByteBuffer;
 
 /**
  * Appends records to one partition in large batches, each exactly once. Nothing else may write there. Not thread-safe.
  */
-public final class BatchAppender {
+final class BatchAppender {
     /** The maximum number of offsets in one batch that a node accepts. */
     private static final int MAX_OFFSETS = 1 << 28;
 
-    /** Stores a batch, and returns the offset of its first record. */
-    @FunctionalInterface
-    public interface Target {
-        long append(ByteBuffer batch, boolean hasGaps) throws IOException;
-    }
+    
 
     /** Smaller batches are combined. */
     private static final int LARGE_BYTES = 64 << 10;
 
-    private final Target target;
+    private final ToLongFunction<ByteBuffer> target;
     private final String partition;
     private final long producer;
     private final int batchBytes;
@@ -29,11 +32,12 @@ public final class BatchAppender {
     private long end;
 
     /**
+     * @param target stores a batch, and returns the offset of its first record
      * @param producer a producer id that is new to this partition
      * @param batchBytes size of the batches that are built here, before compression
      * @param end where the partition ends now
      */
-    public BatchAppender(Target target, String partition, long producer, int batchBytes, long end) {
+    BatchAppender(ToLongFunction<ByteBuffer> target, String partition, long producer, int batchBytes, long end) {
         this.target = target;
         this.partition = partition;
         this.producer = producer;
@@ -42,12 +46,12 @@ public final class BatchAppender {
     }
 
     /** The offset that the next record gets. */
-    public long next() {
+    long next() {
         return end + open.offsetCount();
     }
 
     /** Leaves the offsets before this one without records. */
-    public void skipTo(long offset) throws IOException {
+    void skipTo(long offset) {
         while (next() < offset) {
             open.skip((int) Math.min(offset - next(), MAX_OFFSETS - open.offsetCount()));
             if (open.offsetCount() == MAX_OFFSETS) {
@@ -57,7 +61,7 @@ public final class BatchAppender {
     }
 
     /** Appends a record at its offset, at the latest with the next {@link #flush}. */
-    private void append(LogRecord record, Compression with) throws IOException {
+    private void append(LogRecord record, Compression with) {
         long bound = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
         if (with != codec
                 || open.offsetCount() == MAX_OFFSETS
@@ -73,12 +77,12 @@ public final class BatchAppender {
     }
 
     /** Appends the records of a batch that the partition lacks, at their offsets and outside of any transaction. */
-    public void append(BatchReader batch) throws IOException {
+    void append(BatchReader batch) {
         BatchHeader header = batch.header();
         if (header.baseOffset() >= next() && canBeSentAsItIs(header)) {
             skipTo(header.baseOffset());
             flush();
-            send(batch.bytes().slice(), header.recordCount(), false);
+            send(batch.bytes().slice(), header.recordCount());
         } else if (header.nextOffset() > next()) {
             for (LogRecord record : batch) {
                 if (record.offset() >= next()) {
@@ -97,7 +101,7 @@ public final class BatchAppender {
                 && !header.hasDeleteHorizon();
     }
 
-    public void flush() throws IOException {
+    void flush() {
         int offsets = open.offsetCount();
         if (offsets == 0) {
             return;
@@ -107,16 +111,16 @@ public final class BatchAppender {
             batch = new BatchBuilder(Compression.NONE, -1);
             batch.skip(offsets);
         }
-        send(batch.build(0, -1), offsets, offsets > open.recordCount());
+        send(batch.build(0, -1), offsets);
         open.reset();
     }
 
-    private void send(ByteBuffer batch, int offsets, boolean hasGaps) throws IOException {
+    private void send(ByteBuffer batch, int offsets) {
         BatchFields.setProducer(batch, 0, producer, (short) 0, sequence);
-        long base = target.append(batch, hasGaps);
+        long base = target.applyAsLong(batch);
         if (base != end) {
-            throw new IOException(
-                    "Another program writes to " + partition + ". Stop it, delete the topic and repeat the command.");
+            throw BackupContext.rejection(
+                    "Another program writes to " + partition + ". Stop it, delete the topic and repeat the restore.");
         }
         end += offsets;
         // sequence numbers continue at 0 after 2^31 - 1

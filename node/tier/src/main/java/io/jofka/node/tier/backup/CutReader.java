@@ -1,5 +1,9 @@
-package io.jofka.api.batch;
+package io.jofka.node.tier.backup;
 
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.ControlRecord;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,9 @@
-package io.jofka.api.batch;
+package io.jofka.node.tier.backup;
 
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.batch.Compression;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
