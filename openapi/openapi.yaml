@@ -695,7 +695,6 @@ paths:
         - {$ref: '#/components/parameters/Acks'}
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/TransactionHeader'}
-        - {name: gaps, in: query, description: "Accept one batch with a producer id that has offsets without records, as after compaction. For restores; needs the right to alter the topic", schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/vnd.jofka.record-batches: {schema: {type: string, format: binary}}}}
       responses:
         '200': {description: Appended, content: {application/json: {schema: {$ref: '#/components/schemas/BatchResult'}}}}
@@ -1186,32 +1185,6 @@ paths:
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
         default: {$ref: '#/components/responses/Problem'}
-  /api/v1/queues/{queue}/open-records:
-    parameters: [{$ref: '#/components/parameters/Queue'}]
-    post:
-      operationId: restoreOpenRecords
-      deprecated: true
-      x-right: read group, inside
-      tags: [Queues]
-      summary: Restore the delayed, retried and dead records of a backup
-      description: "The queue must be paused, and reset to the offsets of the cut."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OpenRecordsPage'}}}}
-      responses:
-        '204': {description: Restored}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/queues/{queue}/saved-schedules:
-    parameters: [{$ref: '#/components/parameters/Queue'}]
-    post:
-      operationId: restoreSchedules
-      deprecated: true
-      x-right: alter-configs group, inside
-      tags: [Queues]
-      summary: Restore the schedules of a backup
-      description: "Of two definitions of a name, the newer one stays. The schedules continue after their last saved records. Those that are added run with the rights of the caller."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SavedSchedules'}}}}
-      responses:
-        '204': {description: Restored}
-        default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/jobs/{topic}/{partition}/{offset}:
     parameters: [{$ref: '#/components/parameters/Queue'}, {$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {name: offset, in: path, required: true, description: Offset of the record, schema: {type: integer, format: int64, minimum: 0}}]
     get:
@@ -1453,19 +1426,6 @@ paths:
       responses:
         '200': {description: "The generations, newest first", content: {application/json: {schema: {$ref: '#/components/schemas/TierGenerations'}}}}
         default: {$ref: '#/components/responses/Problem'}
-  /api/v1/tier/restore:
-    post:
-      operationId: restoreCluster
-      x-right: alter cluster
-      tags: [Tiering]
-      summary: Restore a lost cluster from the object store
-      description: |
-        Like `restoreBackup` for the whole cluster and its newest backup.
-      parameters: [{$ref: '#/components/parameters/DryRun'}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreSpec'}}}}
-      responses:
-        '200': {description: What is restored and what is lost, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}}}
-        default: {$ref: '#/components/responses/Problem'}
   /api/v1/tier/adopt:
     post:
       operationId: adoptGenerations
@@ -1473,8 +1433,6 @@ paths:
       tags: [Tiering]
       summary: Check that a restored cluster no longer needs its source
       description: Needs a super user, and changes nothing. Waits up to 20 seconds for tiered records to be copied.
-      parameters:
-        - {name: force, in: query, description: Has no effect, schema: {type: boolean, default: false}}
       responses:
         '204': {description: The source is not needed}
         default: {$ref: '#/components/responses/Problem'}
@@ -1665,64 +1623,6 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRestoreSpec'}}}}
       responses:
         '200': {description: What is restored, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}}}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/backups/pins:
-    post:
-      operationId: pinTopics
-      deprecated: true
-      x-right: inside
-      tags: [Tiering]
-      summary: Pause compaction while a client copies topics
-      description: "Needs the right to read them."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupPin'}}}}
-      responses:
-        '204': {description: Done}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/backups/cuts:
-    post:
-      operationId: createCut
-      deprecated: true
-      x-right: inside
-      tags: [Tiering]
-      summary: Get a consistent state for a backup by a client
-      description: "Needs the right to read the topics; pin compacted ones first. Has the groups and queues that the caller may describe."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupCutSpec'}}}}
-      responses:
-        '200': {description: The cut, content: {application/json: {schema: {$ref: '#/components/schemas/BackupCut'}}}}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/backups/details:
-    post:
-      operationId: restoreDetails
-      deprecated: true
-      x-right: inside
-      tags: [Tiering]
-      summary: Restore the gaps, offset metadata and group settings of a cut
-      description: "Restore the records first. Needs the rights to write to the topics, commit the offsets and configure the groups."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupDetails'}}}}
-      responses:
-        '204': {description: Done}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/backups/keys:
-    post:
-      operationId: restoreKeys
-      deprecated: true
-      x-right: alter cluster
-      tags: [Tiering]
-      summary: Restore the idempotency keys of a cut
-      description: "Send `nextProducerId` first. With the `restore` that it returns, send the batches, and then the topics."
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
-      responses:
-        '200': {description: The number of the restore, content: {application/json: {schema: {$ref: '#/components/schemas/BackupKeys'}}}}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/backups/used-offsets:
-    get:
-      operationId: listUsedOffsets
-      deprecated: true
-      x-right: describe cluster
-      tags: [Tiering]
-      summary: List the offsets that a repeated restore must skip
-      responses:
-        '200': {description: The gaps, content: {application/json: {schema: {$ref: '#/components/schemas/UsedOffsets'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
@@ -2047,27 +1947,6 @@ paths:
       parameters: [{$ref: '#/components/parameters/TimeoutMs'}]
       responses:
         '204': {description: Deleted, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
-        default: {$ref: '#/components/responses/Problem'}
-  /api/v1/users/{user}/credentials:
-    parameters: [{$ref: '#/components/parameters/User'}]
-    get:
-      operationId: getUserCredentials
-      x-right: alter cluster, inside
-      tags: [Security]
-      summary: Get the password hashes of a user
-      description: For backups. Those of a super user are shown only to super users.
-      responses:
-        '200': {description: The hashes, content: {application/json: {schema: {$ref: '#/components/schemas/UserCredentials'}}}}
-        default: {$ref: '#/components/responses/Problem'}
-    put:
-      operationId: setUserCredentials
-      x-right: alter cluster, inside
-      tags: [Security]
-      summary: Create or change a user from password hashes
-      parameters: [{$ref: '#/components/parameters/TimeoutMs'}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UserCredentials'}}}}
-      responses:
-        '200': {description: The user, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}, content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/whoami:
     get:
@@ -5238,121 +5117,6 @@ components:
         withoutSchemas: {type: boolean, description: "Leave the schema registry as it is"}
         resumeQueues: {type: boolean, description: "Let the queues run that the restore creates, unless they have a webhook"}
       example: {topics: [orders], newName: orders-old}
-    BackupPin:
-      type: object
-      description: Pauses the compaction of topics for two minutes
-      required: [id, topics]
-      properties:
-        id: {type: string, description: "Chosen by the caller, who renews the pin by sending it again"}
-        topics: {type: array, items: {type: string}, description: "None to release the pin"}
-      example: {id: nightly, topics: [orders]}
-    BackupCutSpec:
-      type: object
-      description: The topics of a cut
-      required: [topics]
-      properties:
-        topics: {type: array, items: {type: string}}
-      example: {topics: [orders]}
-    BackupCut:
-      type: object
-      description: A consistent state of topics, groups and queues
-      required: [createdAt, partitions, groups, queues, details, topicIds, nextProducerId]
-      properties:
-        createdAt: {type: string, format: date-time}
-        partitions: {type: array, items: {$ref: '#/components/schemas/CutPartition'}}
-        groups: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
-        queues: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
-        details: {$ref: '#/components/schemas/BackupDetails'}
-        topicIds: {$ref: '#/components/schemas/StringValues'}
-        nextProducerId: {type: integer, format: int64}
-    UsedOffsets:
-      type: object
-      required: [items]
-      properties:
-        items: {type: array, items: {$ref: '#/components/schemas/CutGap'}, description: "The last gap of each restored topic that was deleted again, with its id from the cut in place of a name"}
-    BackupDetails:
-      type: object
-      description: The parts of a cut that no other operation restores
-      required: [gaps, offsets, groups]
-      properties:
-        gaps: {type: array, items: {$ref: '#/components/schemas/CutGap'}}
-        offsets: {type: array, items: {$ref: '#/components/schemas/CutPosition'}, description: "Those of groups that have metadata"}
-        groups: {type: array, items: {$ref: '#/components/schemas/CutGroup'}}
-      example: {gaps: [], offsets: [], groups: [{name: billing, configs: {consumer.session.timeout.ms: "50000"}}]}
-    BackupKeys:
-      type: object
-      description: Idempotency keys of another cluster, with the `topicIds` of its cut
-      properties:
-        topicIds: {$ref: '#/components/schemas/StringValues'}
-        nextProducerId: {type: integer, format: int64, description: "From the cut. The cluster then assigns none that the other may have used"}
-        restore: {type: integer, format: int64, description: "From the response to the first request"}
-        batches: {type: string, description: "Of one partition of `__idempotency`, in Base64"}
-        stableOffset: {type: integer, format: int64, description: "Of that partition in the cut"}
-      example: {nextProducerId: 1000}
-    CutGap:
-      type: object
-      description: Offsets that a restore or recovery has skipped
-      required: [topic, partition, startOffset, endOffset]
-      properties:
-        topic: {type: string}
-        partition: {type: integer, format: int32}
-        startOffset: {type: integer, format: int64}
-        endOffset: {type: integer, format: int64, description: "The first offset after the gap"}
-    CutGroup:
-      type: object
-      description: The settings of a group
-      required: [name, configs]
-      properties:
-        name: {type: string}
-        configs: {$ref: '#/components/schemas/StringValues'}
-    CutPartition:
-      type: object
-      description: A partition at a cut
-      required: [topic, partition, startOffset, stableOffset, endOffset]
-      properties:
-        topic: {type: string}
-        partition: {type: integer, format: int32}
-        startOffset: {type: integer, format: int64}
-        stableOffset: {type: integer, format: int64, description: "From here on, a transaction counts only if its commit marker is before the end"}
-        endOffset: {type: integer, format: int64}
-    CutPosition:
-      type: object
-      description: How far a group or queue has come in a partition
-      required: [name, topic, partition, offset, open]
-      properties:
-        name: {type: string}
-        topic: {type: string}
-        partition: {type: integer, format: int32}
-        offset: {type: integer, format: int64, description: "The committed offset, or the first that a queue has not taken"}
-        open: {type: array, items: {type: string}, description: "Opaque pages with the earlier records of a queue that are not done"}
-        metadata: {type: string, description: "What a client has stored with its offset"}
-        schedules: {$ref: '#/components/schemas/SavedSchedules'}
-    SavedSchedules:
-      type: object
-      description: The schedules of a queue that write to one topic. A cut has them in the first partition
-      required: [topic, progress]
-      properties:
-        topic: {type: string}
-        progress: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ScheduleProgress'}}
-        definitions: {type: string, description: "Opaque, with their earlier expressions and pauses. Only for callers who may read the queue"}
-      example: {topic: orders, progress: []}
-    ScheduleProgress:
-      type: object
-      description: How far a schedule has come in a cut
-      required: [name, untilMs, rewindLimitMs]
-      properties:
-        name: {type: string}
-        untilMs: {type: integer, format: int64, description: "The cut has the records of all times up to this one, and of no later one"}
-        rewindLimitMs: {type: integer, format: int64, description: "Its rewindLimit at the cut"}
-    OpenRecordsPage:
-      type: object
-      description: Records of a queue that are not done
-      required: [topic, partition, open]
-      properties:
-        topic: {type: string}
-        partition: {type: integer, format: int32}
-        open: {type: string, description: "A page from a cut"}
-      example: {topic: orders, partition: 0, open: CgYKBBgBIAQ=}
     TierGenerations:
       type: object
       required: [items]
@@ -5369,14 +5133,6 @@ components:
         cluster: {type: string, description: The name of the cluster; absent without an intact snapshot}
         topics: {type: integer, format: int32, description: Absent without an intact snapshot}
         ancestors: {type: array, items: {type: string}, description: "The generations from which it was restored, directly or not"}
-    RestoreSpec:
-      type: object
-      required: [url]
-      properties:
-        url: {type: string, description: Must be the jofka.tier.url or jofka.restore.url of the node}
-        generation: {type: string, description: Required if several generations have topics}
-        acceptLoss: {type: boolean, description: Restore although objects are missing or damaged}
-      example: {url: "s3://bucket/prefix"}
     RestoreReport:
       type: object
       required: [generation, metadataSavedAt, users, groups, partitions, damage, notes]
@@ -5857,21 +5613,6 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/User'}}
         nextPageToken: {type: string}
         total: {type: integer, format: int32}
-    UserCredentials:
-      type: object
-      required: [items]
-      properties:
-        items: {type: array, minItems: 1, maxItems: 2, items: {$ref: '#/components/schemas/UserCredential'}}
-    UserCredential:
-      type: object
-      description: A SCRAM credential (RFC 5802). Salt and keys are in Base64.
-      required: [mechanism, salt, storedKey, serverKey, iterations]
-      properties:
-        mechanism: {type: string, enum: [SCRAM-SHA-256, SCRAM-SHA-512]}
-        salt: {type: string}
-        storedKey: {type: string}
-        serverKey: {type: string}
-        iterations: {type: integer, format: int32, minimum: 4096, maximum: 16384}
     UserSpec:
       type: object
       properties:

@@ -1,10 +1,10 @@
 package io.jofka.tests;
 
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -281,7 +281,7 @@ class EarlierDataIT {
         try (TestNode node = TestNode.start("earlier-backup")) {
             assertThat(
                     new Shell(node, folder).run("jofka restore backup").orFail(),
-                    startsWith("Restored 6 topics with 1,064 records, and the offsets of 2 groups."));
+                    containsString(": 6 topics with 1,064 records, 2 groups."));
             for (JsonNode topic : new ObjectMapper()
                     .readTree(folder.resolve("backup/backup.json").toFile())
                     .get("topics")) {

@@ -115,7 +115,7 @@ class EarlierFeaturesIT {
     @Test
     void aBackupWithSchemasIsRestored() throws IOException {
         try (TestNode node = start("features-0.1.zip", "new", "empty")) {
-            new EmbeddedCli(node.rest(), folder).run("restore DIR/backup").ok();
+            new EmbeddedCli(node.rest(), folder).run("restore DIR/backup --resume-queues").ok();
             assertHistory(node);
             assertOrders(node);
         }
@@ -132,10 +132,10 @@ class EarlierFeaturesIT {
     @ParameterizedTest
     @CsvSource({
         "schedules, data, store, topic list",
-        "schedules, new, empty, restore DIR/backup",
+        "schedules, new, empty, restore DIR/backup --resume-queues",
         "schedules, new, store, restore --cluster",
         "chunks, data, store, backup verify",
-        "chunks, new, empty, restore DIR/backup",
+        "chunks, new, empty, restore DIR/backup --resume-queues",
         "chunks, new, store, restore --cluster"
     })
     void schedulesAndJobsOpenAndAreRestored(String sample, String data, String store, String command)

@@ -107,9 +107,9 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
         progress.forEach(one -> one.open().forEach(page -> restoreOpen(queue, one.partition(), page)));
     }
 
-    public Reply restoreOpen(QueueRef queue, TopicPartition partition, ByteString page) {
+    private void restoreOpen(QueueRef queue, TopicPartition partition, ByteString page) {
         try {
-            return admin.queues()
+            var _ = admin.queues()
                     .ask(queue.request()
                             .setRestoreOpen(RestoreOpen.newBuilder()
                                     .setPartition(Ids.toProto(partition))

@@ -1,6 +1,5 @@
 package io.jofka.node.queues.coordinator;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.proto.Definition;
@@ -88,16 +87,12 @@ public record QueueSchedules(QueueAdmin admin, QueueRef queue) {
 
     public QueueRef delete(String name) {
         var _ = change(request -> request.setDeleteSchedule(name));
-        return rememberDeleted(List.of(DeletedSchedule.newBuilder()
+        DeletedSchedule deleted = DeletedSchedule.newBuilder()
                 .setNameHash(hash(name))
                 .setTimeMs(admin.platform().clock().wallMs())
-                .build()));
-    }
-
-    @CanIgnoreReturnValue
-    public QueueRef rememberDeleted(List<DeletedSchedule> more) {
+                .build();
         return admin.change(queue.name(), false, next -> {
-            List<DeletedSchedule> all = Stream.concat(next.getDeletedSchedulesList().stream(), more.stream())
+            List<DeletedSchedule> all = Stream.concat(next.getDeletedSchedulesList().stream(), Stream.of(deleted))
                     .distinct()
                     .sorted(Comparator.comparingLong(DeletedSchedule::getTimeMs))
                     .toList();

@@ -9,7 +9,6 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.ProduceOutcome;
@@ -63,9 +62,7 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
                 .permits(AclOperation.WRITE, ResourceType.TOPIC, topic.name())) {
             return result.setProblem(schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.");
         }
-        if (BackupKeys.isBeingRestored(topic.configs())) {
-            return result.setProblem("Its topic is being restored.");
-        }
+        
         TopicPartition partition = new TopicPartition(
                 topic.id(),
                 schedule.getState().getPartition() % topic.partitions().size());

@@ -2,11 +2,9 @@ package io.jofka.node.queues.rest;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
-import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DeadRecords;
 import io.jofka.api.model.JobStatus;
-import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.PushAttemptList;
@@ -17,7 +15,6 @@ import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.api.model.RecordCount;
-import io.jofka.api.model.SavedSchedules;
 import io.jofka.api.model.ScheduleInfo;
 import io.jofka.api.model.ScheduleList;
 import io.jofka.api.model.SchedulePatch;
@@ -27,7 +24,6 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueAdmin;
-import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueuePositions;
 import io.jofka.node.queues.coordinator.QueueRef;
@@ -62,7 +58,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -257,35 +252,6 @@ public final class QueuesResource {
         return views.describe(
                 queue,
                 admin.runAudited("resetQueue", name, "partitions=" + targets.size(), () -> chosen.apply(targets)));
-    }
-
-    @POST
-    @Path("/{queue}/open-records")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreOpenRecords(@PathParam("queue") String name, OpenRecordsPage page) {
-        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
-        Offset first = offsets(queue, "topic", List.of(new RecordAddress(page.topic(), page.partition(), 0)))
-                .getFirst();
-        ByteString open;
-        try {
-            open = ByteString.copyFrom(Base64.getDecoder().decode(page.open()));
-        } catch (IllegalArgumentException e) {
-            throw BodyFields.invalid("/open", "'open' must be a page from a cut.");
-        }
-        admin.runAudited(
-                "restoreOpenRecords",
-                name,
-                "",
-                () -> new QueueBackups(admin).restoreOpen(queue, Ids.of(first.getPartition()), open));
-        return Response.noContent().build();
-    }
-
-    @POST
-    @Path("/{queue}/saved-schedules")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public Response restoreSchedules(@PathParam("queue") String name, SavedSchedules saved) {
-        new ScheduleImports(admin).restoreCut(name, saved);
-        return Response.noContent().build();
     }
 
     @PUT

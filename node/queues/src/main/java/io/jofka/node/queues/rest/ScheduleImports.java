@@ -1,30 +1,20 @@
 package io.jofka.node.queues.rest;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.SavedSchedules;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueSchedules;
-import io.jofka.node.queues.machine.EarlierSchedules;
 import io.jofka.node.queues.machine.ScheduleTimes;
 import io.jofka.node.queues.proto.Backlog;
-import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleState;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.body.BodyFields;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Restores schedules that come from a client. They are checked like new ones, and run with the rights of the caller. Thread-safe; throws
@@ -33,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class ScheduleImports {
     private static final Instant FIRST_TIME = Instant.parse("1999-01-01T00:00:00Z");
     private static final Instant LAST_TIME = Instant.parse("3001-01-01T00:00:00Z");
-    private static final int MAX_SCHEDULES = 100_000;
 
     private final ScheduleChanges changes;
 
@@ -44,45 +33,8 @@ public final class ScheduleImports {
     /** For a schedule of a folder. */
     public void restore(String queueName, Schedule saved) {
         QueueRef queue = changes.admin().queues().catalog().get(queueName);
-        apply(queue, checked(queue, saved));
-    }
-
-    /** For a cut: restores all that {@code progress} names, or none. It can be repeated. */
-    void restoreCut(String queueName, SavedSchedules saved) {
-        QueueRef queue = changes.admin().queues().catalog().get(queueName);
-        Definition definitions = parse(saved.definitions());
-        Map<String, Schedule> byName = new HashMap<>();
-        definitions.getSchedulesList().forEach(one -> byName.put(one.getName(), one));
-        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, saved.topic());
-        BodyFields.list("progress", saved.progress(), MAX_SCHEDULES).stream()
-                .map(progress -> EarlierSchedules.ofBackup(
-                                byName.getOrDefault(progress.name(), Schedule.getDefaultInstance()), progress.untilMs())
-                        .toBuilder()
-                        .setName(progress.name())
-                        .setTopic(saved.topic())
-                        .build())
-                .map(one -> checked(queue, one))
-                .toList()
-                .forEach(one -> apply(queue, one));
-        if (!queue.definition().getDeletedSchedulesList().containsAll(definitions.getDeletedSchedulesList())) {
-            new QueueSchedules(changes.admin(), queue).rememberDeleted(definitions.getDeletedSchedulesList());
-        }
-    }
-
-    private void apply(QueueRef queue, Schedule checked) {
-        QueueRef current = changes.admin().queues().catalog().get(queue.name());
-        changes.change("restoreSchedules", current, checked.getName(), request -> request.setRestoreSchedule(checked));
-    }
-
-    private static Definition parse(@Nullable String text) {
-        try {
-            Definition definitions =
-                    Definition.parseFrom(Base64.getDecoder().decode(Objects.requireNonNullElse(text, "")));
-            definitions.getDeletedSchedulesList().forEach(one -> requireTime(one.getTimeMs()));
-            return definitions;
-        } catch (IllegalArgumentException | InvalidProtocolBufferException damaged) {
-            throw invalid();
-        }
+        Schedule checked = checked(queue, saved);
+        changes.change("restoreSchedules", queue, checked.getName(), request -> request.setRestoreSchedule(checked));
     }
 
     /** Has only the times and the progress if the queue has a newer definition. */
@@ -135,6 +87,6 @@ public final class ScheduleImports {
     }
 
     private static ProblemException invalid() {
-        return BodyFields.invalid("/definitions", "'definitions' and 'progress' must be those of a cut.");
+        return new ProblemException(Fault.INVALID_BODY, "The saved schedule is damaged.");
     }
 }

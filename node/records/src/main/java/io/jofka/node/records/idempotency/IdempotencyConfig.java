@@ -1,6 +1,5 @@
 package io.jofka.node.records.idempotency;
 
-import io.jofka.api.model.BackupKeys;
 
 /**
  * Settings of idempotency keys.
@@ -15,7 +14,7 @@ import io.jofka.api.model.BackupKeys;
 public record IdempotencyConfig(
         int shards, long maxKeys, long expiryMs, long resumeMs, int queueLength, int timeoutMs) {
     /** Name of the topic that stores the keys. */
-    public static final String TOPIC = BackupKeys.TOPIC;
+    public static final String TOPIC = "__idempotency";
 
     /** Heap for one key: an entry of the index for its start, and one for its end. */
     public static final int KEY_BYTES = 2 * Long.BYTES;

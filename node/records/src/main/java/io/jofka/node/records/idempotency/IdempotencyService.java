@@ -3,7 +3,6 @@ package io.jofka.node.records.idempotency;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.BackupKeys;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProducerIds;
@@ -182,7 +181,7 @@ public final class IdempotencyService {
         ClusterImage image = images.current();
         for (TopicImage one : topics) {
             if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())
-                    || BackupKeys.isBeingRestored(one.configs())) {
+                    ) {
                 throw new ProblemException(
                         Fault.NOT_ENOUGH_REPLICAS,
                         "Topic " + one.name() + " is being restored. If that was interrupted, repeat the restore.");

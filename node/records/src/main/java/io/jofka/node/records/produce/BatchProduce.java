@@ -21,8 +21,7 @@ import java.util.List;
  */
 record BatchProduce(DataContext context, BatchAppends appends, TransactionAppends inTransaction) {
 
-    /** @param hasGaps whether the batch may have offsets without records */
-    void serve(ProduceCall call, boolean hasGaps) {
+    void serve(ProduceCall call) {
         if (call.producer() != null) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
@@ -41,9 +40,7 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");
             }
             ByteBuffer batches = ByteBuffer.wrap(body.array(), 0, body.length());
-            if (hasGaps) {
-                SparseBatch.check(batches);
-            }
+            
             outcome = options.transaction().isPresent()
                     ? appendInTransaction(call, batches, options)
                     : BatchAppends.await(appends.start(call.target(), call.partition(), batches, options), options);

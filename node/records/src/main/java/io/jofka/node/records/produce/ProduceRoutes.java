@@ -4,8 +4,6 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.access.AclOperation;
-import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProducerIds;
@@ -13,7 +11,6 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.read.RecordLookup;
-import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
@@ -189,13 +186,10 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), BATCH_BODIES);
         Parameters params = Parameters.of(request);
-        boolean hasGaps = params.flag("gaps").orElse(false);
-        if (hasGaps) {
-            CallerAccess.current().require(AclOperation.ALTER, ResourceType.TOPIC, topic);
-        }
+        
         TopicTarget target = topics.find(topic);
-        ProduceCall call = ProduceCall.of(context, request, response, target, partition, params, hasGaps);
-        requests.admit(() -> batches.serve(call, hasGaps));
+        ProduceCall call = ProduceCall.of(context, request, response, target, partition, params, false);
+        requests.admit(() -> batches.serve(call));
     }
 
     /** Appends stored records again, or throws a problem. Unlike the other methods, it leaves the response to the caller. */
