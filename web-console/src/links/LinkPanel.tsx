@@ -8,6 +8,7 @@ import { groupDigits } from '../ui/numbers';
 import { Panel } from '../ui/Panel';
 import { Pill, type Tone } from '../ui/Pill';
 import { ProblemNotice } from '../ui/Problem';
+import { texts } from './findings';
 import { PromoteDialog } from './PromoteDialog';
 
 const tones: Record<string, Tone> = {
@@ -23,7 +24,7 @@ const isCopy = ({ state }: Schema['LinkedTopic']) => !['promoted', 'planned', 's
 export function LinkPanel({ listed }: { listed: Schema['LinkInfo'] }) {
   const path = { link: listed.spec.name };
   const current = useApiQuery(['link', path], (fetch) => api.GET('/api/v1/links/{link}', { params: { path }, fetch }));
-  const { topics, errors, notes } = current.data && !current.error ? current.data : listed;
+  const { topics, findings } = current.data && !current.error ? current.data : listed;
   const { paused } = listed;
   const [isPromoting, setPromoting] = useState(false);
   const mutation = useApiMutation();
@@ -57,12 +58,12 @@ export function LinkPanel({ listed }: { listed: Schema['LinkInfo'] }) {
       }
     >
       <ProblemNotice error={mutation.error} />
-      {errors.map((error) => (
+      {texts(findings, 'error').map((error) => (
         <div key={error} className="notice down">
           {error}
         </div>
       ))}
-      {notes.map((note) => (
+      {texts(findings, 'note').map((note) => (
         <div key={note} className="notice">
           {note}
         </div>

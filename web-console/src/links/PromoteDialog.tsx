@@ -3,6 +3,7 @@ import { api, type Schema } from '../api/client';
 import { Field, Select } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
+import { texts } from './findings';
 
 export function PromoteDialog({ link, close }: { link: string; close: () => void }) {
   const [kind, setKind] = useState('planned');
@@ -20,19 +21,22 @@ export function PromoteDialog({ link, close }: { link: string; close: () => void
           fetch,
         })
       }
-      plan={({ topics, obstacles, notes }) => (
-        <>
-          <div className={`notice ${acceptLoss || obstacles.length > 0 ? 'leader' : 'ok'}`}>
-            <strong>{plural(topics.length, 'topic')} will become writable.</strong>
-            {obstacles.length > 0 && <span>The promotion waits up to 30 seconds: {obstacles.join(' ')}</span>}
-          </div>
-          <ul className="reasons">
-            {notes.map((note) => (
-              <li key={note}>{note}</li>
-            ))}
-          </ul>
-        </>
-      )}
+      plan={({ topics, findings }) => {
+        const obstacles = texts(findings, 'error');
+        return (
+          <>
+            <div className={`notice ${acceptLoss || obstacles.length > 0 ? 'leader' : 'ok'}`}>
+              <strong>{plural(topics.length, 'topic')} will become writable.</strong>
+              {obstacles.length > 0 && <span>The promotion waits up to 30 seconds: {obstacles.join(' ')}</span>}
+            </div>
+            <ul className="reasons">
+              {texts(findings, 'note').map((note) => (
+                <li key={note}>{note}</li>
+              ))}
+            </ul>
+          </>
+        );
+      }}
     >
       <Field label="The source">
         <Select

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt it has everything that was acknowledged before this time
  * @param damage what it lacks
  * @param notes what it leaves out on purpose
+ * @param findings the damage as errors, and the notes, with their codes
  */
 public record BackupContent(
         int format,
@@ -24,7 +25,7 @@ public record BackupContent(
         @Nullable Integer acls,
         @Nullable Integer quotas,
         @Nullable List<String> damage,
-        @Nullable List<String> notes) {
+        @Nullable List<String> notes, @Nullable List<Finding> findings) {
     /** The format that this version writes. */
     public static final int FORMAT = 7;
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param addedBytes size of the records that it had to upload
  * @param damage what is missing or damaged
  * @param notes what it leaves out
- * @param cluster the id of its cluster; null from earlier versions, as is {@code records}
+ * @param findings the damage as errors, and the notes, with their codes
+ * @param cluster the id of its cluster
  */
 public record BackupInfo(
         String generation,
@@ -26,7 +27,7 @@ public record BackupInfo(
         long bytes,
         long addedBytes,
         List<String> damage,
-        List<String> notes,
+        List<String> notes, List<Finding> findings,
         @Nullable String cluster,
         @Nullable Long records) {
     /** Without the cluster and the number of records. */

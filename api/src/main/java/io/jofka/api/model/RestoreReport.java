@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a restore brings back, and what is lost.
  *
- * @param content under the names that it gets; null from earlier versions
+ * @param findings the damage as errors, and the notes, with their codes
+ * @param content under the names that it gets
  */
 public record RestoreReport(
         String generation,
@@ -17,8 +18,7 @@ public record RestoreReport(
         int groups,
         List<RestoredPartition> partitions,
         List<String> damage,
-        List<String> notes,
-        @Nullable BackupContent content) {
+        List<String> notes, List<Finding> findings, BackupContent content) {
     /** Without the content. */
     public RestoreReport(
             String generation,

@@ -117,9 +117,7 @@ record BackupOutput(Main main) {
         }
         List<RestoredPartition> all = report.partitions();
         BackupContent content = report.content();
-        String restored = content == null
-                ? ""
-                : (content.topics().isEmpty() ? "" : ", " + topicsWithRecords(content)) + others(content);
+        String restored = (content.topics().isEmpty() ? "" : ", " + topicsWithRecords(content)) + others(content);
         out.printMessage(verb + " the backup of " + report.metadataSavedAt() + " from generation " + report.generation()
                 + restored.replaceFirst(",", ":") + ".");
         if (!all.isEmpty()) {
@@ -130,12 +128,28 @@ record BackupOutput(Main main) {
                     number("START", RestoredPartition::startOffset),
                     number("END", RestoredPartition::endOffset));
         }
-        if (content != null) {
-            readers(content);
-        }
+        readers(content);
         if (!all.isEmpty()) {
             out.printMessage("Records and changes after that time are not restored.");
         }
-        sentences(report.damage(), report.notes()).forEach(out::printMessage);
+        main.suggestions().lines(report.findings(), "Damage: ", "").forEach(out::printMessage);
+        report.findings().stream()
+                .filter(one -> one.code().equals("webhook-not-restored"))
+                .forEach(one -> out.printMessage("jofka queue push " + quoted(one.subject()) + " URL "
+                        + one.suggestions().stream().map(BackupOutput::pushOption).collect(Collectors.joining(" "))));
+    }
+
+    private static String pushOption(String suggestion) {
+        String[] parts = suggestion.split("=", 2);
+        return switch (parts[0]) {
+            case "secret", "headers" -> "--" + parts[0] + "-file FILE";
+            case "timeoutMs" -> "--request-timeout " + Math.ceilDiv(Integer.parseInt(parts[1]), 1_000);
+            case "headerPrefix" -> "--header-prefix " + quoted(parts[1]);
+            default -> "--" + parts[0] + " " + quoted(parts[1]);
+        };
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

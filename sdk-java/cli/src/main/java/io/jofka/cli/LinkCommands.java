@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.model.Finding;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
@@ -122,9 +123,9 @@ final class LinkCommands {
                                 "STATE",
                                 link -> link.paused()
                                         ? "paused"
-                                        : !link.errors().isEmpty()
+                                        : link.findings().stream().anyMatch(Finding::blocks)
                                                 ? "failing"
-                                                : Boolean.TRUE.equals(link.finished()) ? "finished" : "running"),
+                                                : link.finished() ? "finished" : "running"),
                         number("FOLLOWING", link -> count(link, "following")),
                         number("PROMOTED", link -> count(link, "promoted")),
                         number(
@@ -224,9 +225,7 @@ final class LinkCommands {
         if (groups == null || main.out().json()) {
             show(promotion, promotion.topics());
         }
-        print("Change: ", promotion.changes());
-        print("Not ready: ", promotion.obstacles());
-        print("Note: ", promotion.notes());
+        print(promotion.changes(), promotion.findings(), "Not ready: ");
         main.out()
                 .printMessage(
                         dryRun
@@ -277,10 +276,10 @@ final class LinkCommands {
 
     private void show(LinkInfo link) {
         show(link, link.topics());
-        print("", link.paused() ? List.of("The link is paused.") : List.of());
-        print("Change: ", link.changes());
-        print("Error: ", link.errors());
-        print("Note: ", link.notes());
+        if (link.paused()) {
+            main.out().printMessage("The link is paused.");
+        }
+        print(link.changes(), link.findings(), "Error: ");
     }
 
     private void show(Record whole, List<LinkedTopic> topics) {
@@ -299,9 +298,9 @@ final class LinkCommands {
                         text("DETAIL", LinkedTopic::detail));
     }
 
-    private void print(String prefix, @Nullable List<String> sentences) {
-        Objects.requireNonNullElse(sentences, List.<String>of())
-                .forEach(sentence -> main.out().printMessage(prefix + sentence));
+    private void print(List<String> changes, List<Finding> findings, String errorPrefix) {
+        changes.forEach(change -> main.out().printMessage("Change: " + change));
+        main.suggestions().lines(findings, errorPrefix, "Note: ").forEach(main.out()::printMessage);
     }
 
     private LinkAdmin links() {

@@ -354,7 +354,7 @@ class BackupIT {
                     shell.run("jofka restore saved").orFail(),
                     allOf(
                             containsString("Topics keep the old default retention.ms=-1"),
-                            containsString("1 user, 1 ACL and 1 quota. To restore them, add --access.")));
+                            containsString("1 user, 1 ACL and 1 quota. They are restored only on request. Use --access.")));
             assertThat(
                     configs(fresh, "scans").toString(),
                     is("{\"max.message.bytes\":\"5000000\",\"retention.ms\":\"-1\"}"));

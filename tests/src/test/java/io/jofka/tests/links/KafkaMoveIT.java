@@ -292,7 +292,7 @@ class KafkaMoveIT {
     }
 
     private static String errors(LinkedNode jofka) {
-        return jofka.node.api().get("/links/old").orFail().json().path("errors").toString();
+        return jofka.node.api().get("/links/old").orFail().json().required("findings").valueStream().filter(one -> one.path("severity").asText().equals("error")).toList().toString();
     }
 
     private static List<String> values(Site site, String topic) {

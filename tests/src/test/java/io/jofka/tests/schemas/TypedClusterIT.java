@@ -81,7 +81,7 @@ class TypedClusterIT {
         TypedTopic topic = create("rejecting");
         int id = topic.register("-value", "'int'");
         assertRejected(
-                topic.postBatch( new BatchBuilder(Compression.GZIP, -1), framed(id, "ff"), 2),
+                topic.postBatch("", new BatchBuilder(Compression.GZIP, -1), framed(id, "ff"), 2),
                 "/records/0",
                 "/records/1");
         try (var producer = producer(cluster.bootstrap(), Map.of("batch.size", 0, "delivery.timeout.ms", 60_000))) {
@@ -121,7 +121,7 @@ class TypedClusterIT {
         TypedTopic unread = at(leader, "unread");
         unread.register("-value", "'int'");
         unread.register("-key", "'int'");
-        unread.postBatch( new BatchBuilder(Compression.NONE, -1), framed(9999, "02"), 1)
+        unread.postBatch("", new BatchBuilder(Compression.NONE, -1), framed(9999, "02"), 1)
                 .orFail();
         cluster.awaitSameMetadata();
         cluster.links().isolate(leader);

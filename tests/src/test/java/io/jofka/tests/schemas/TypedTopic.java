@@ -106,7 +106,7 @@ record TypedTopic(Rest api, String name, Map<String, String> headers) {
     }
 
     /** Posts a record batch with this value several times to partition 0. */
-    Rest.Answer postBatch(BatchBuilder builder, byte[] value, int count) {
+    Rest.Answer postBatch(String query, BatchBuilder builder, byte[] value, int count) {
         for (int i = 0; i < count; i++) {
             builder.appendBytes(System.currentTimeMillis(), null, value, List.of());
         }
@@ -114,7 +114,7 @@ record TypedTopic(Rest api, String name, Map<String, String> headers) {
         byte[] bytes = new byte[built.remaining()];
         built.get(bytes);
         return api.post(
-                "/topics/" + name + "/partitions/0/batches",
+                "/topics/" + name + "/partitions/0/batches" + query,
                 bytes,
                 Map.of("Content-Type", "application/vnd.jofka.record-batches"));
     }

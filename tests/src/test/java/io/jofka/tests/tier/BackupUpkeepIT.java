@@ -117,7 +117,7 @@ class BackupUpkeepIT {
                     cli.run("backup list").ok(),
                     stringContainsInOrder(third, "complete", second, "damaged", first, "complete"));
             cli.run("backup delete --before " + second).ok();
-            assertThat(cli.run("backup status").failed(1), containsString("jofka backup delete --at " + second));
+            assertThat(cli.run("backup status").failed(1), stringContainsInOrder(second, "or delete that backup"));
             cli.run("backup delete --at " + second).ok();
 
             assertThat(cli.run("backup status").ok(), containsString("The last backup is from " + third));

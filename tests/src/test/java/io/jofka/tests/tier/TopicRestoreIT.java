@@ -70,7 +70,7 @@ class TopicRestoreIT {
                         "Several backups could be meant", "pay-us with 1 record", "pay-eu with 0 records"));
         assertThat(
                 cli("restore file:DIR/store --topic pay-*").ok(),
-                matchesPattern("(?s).*deleted before this backup: --at \\S+ topic pay-eu .*"));
+                matchesPattern("(?s).*deleted before this backup: topic pay-eu .* Use --at \\S+.*"));
         assertThat(cli("consume pay-us --end --format value").ok(), is("v\n"));
     }
 
@@ -137,7 +137,7 @@ class TopicRestoreIT {
                 "topic delete carts");
         String advice = cli("restore file:DIR/store --topic carts").failed(1);
         run("restore file:DIR/store --topic carts "
-                + advice.replaceFirst("(?s).*(--at \\S+): topic carts with 1 record.*", "$1"));
+                + advice.replaceFirst("(?s).*Use --at.* (\\S+): topic carts with 1 record.*", "--at $1"));
         assertThat(cli("consume carts --end --format value").ok(), is("v\n"));
     }
 

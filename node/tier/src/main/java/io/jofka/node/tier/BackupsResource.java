@@ -1,6 +1,7 @@
 package io.jofka.node.tier;
 
-import static io.jofka.node.rest.ProblemException.valueOrThrow;
+import java.util.function.Function;
+import java.util.Optional;
 
 import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
@@ -13,7 +14,6 @@ import io.jofka.api.model.BackupStatus;
 import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.node.access.QuotaKey;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -157,26 +157,25 @@ public final class BackupsResource {
     }
 
     <T> T audited(String operation, String details, Supplier<T> change) {
-        Outcome<T> outcome = attempt(change);
-        return valueOrThrow(audit.report(
-                        operation, "cluster", details, CompletableFuture.completedFuture(outcome), ChangeAudit::fault)
-                .join());
+        CompletableFuture<Optional<Fault>> fault = new CompletableFuture<>();
+        var _ = audit.report(operation, "cluster", details, fault, Function.identity());
+        try {
+            T result = read(change);
+            fault.complete(Optional.empty());
+            return result;
+        } catch (ProblemException e) {
+            fault.complete(Optional.of(e.problem().fault()));
+            throw e;
+        }
     }
 
     static <T> T read(Supplier<T> call) {
-        return valueOrThrow(attempt(call));
-    }
-
-    private static <T> Outcome<T> attempt(Supplier<T> call) {
         try {
-            return new Outcome.Ok<>(ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), call));
-        } catch (ProblemException e) {
-            return Outcome.rejected(e.problem().fault(), e.problem().detail());
+            return ConnectionGuard.withoutTimeLimit(CurrentRequest.get(), call);
         } catch (CompletionException e) {
-            return Outcome.rejected(
+            throw new ProblemException(
                     Fault.REMOTE_UNAVAILABLE,
-                    "The store failed, and the request can be repeated: "
-                            + Throwables.getRootCause(e).getMessage());
+                    "The store failed, and the request can be repeated: " + Throwables.getRootCause(e).getMessage() + ".");
         }
     }
 }

@@ -34,7 +34,7 @@ class BackupFolderTest {
             0,
             0,
             List.of(),
-            List.of());
+            List.of(), null);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

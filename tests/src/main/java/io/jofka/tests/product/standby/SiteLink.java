@@ -205,8 +205,8 @@ public final class SiteLink {
                     .or(() -> ofRecordsAndOffsets(topics))
                     .or(() -> ofRights(status))
                     .or(() -> repairSchemas(status))
-                    .or(() -> Optional.of("the link has the errors " + status.path("errors"))
-                            .filter(_ -> !status.path("errors").isEmpty()));
+                    .or(() -> Optional.of("the link has the errors " + findings(status, "error"))
+                            .filter(_ -> !findings(status, "error").isEmpty()));
         });
         copied = world.model().topics();
         copied.forEach(topic -> copiedEnds.put(topic.name(), comparison.copy().offsets(topic.name(), "latest")));
@@ -279,7 +279,7 @@ public final class SiteLink {
     private Optional<String> ofRights(JsonNode status) {
         return comparison
                 .ofRights()
-                .filter(_ -> !(mayHoldBack() && status.path("notes").toString().contains("User:" + Site.USER)));
+                .filter(_ -> !(mayHoldBack() && findings(status, "note").toString().contains("User:" + Site.USER)));
     }
 
     /** Deletes a subject that an error names, so that it is copied again. */
@@ -289,13 +289,13 @@ public final class SiteLink {
             if (missing.isPresent()) {
                 return missing;
             }
-            if (names(status.path("errors"), subject)) {
+            if (names(findings(status, "error"), subject)) {
                 Stream.of("//subjects/%s", "//subjects/%s?permanent=true", "//config/%s")
                         .forEach(path -> target.api().change(Request.delete(path.formatted(subject))));
                 passSchemaScan(world);
                 return Optional.of("the link has an error about " + subject);
             }
-            boolean isExcused = (mayHoldBack() || adopts) && names(status.path("notes"), subject);
+            boolean isExcused = (mayHoldBack() || adopts) && names(findings(status, "note"), subject);
             Optional<String> difference = isExcused ? Optional.empty() : comparison.ofSubject(subject);
             if (difference.isPresent()) {
                 return difference;
@@ -304,9 +304,13 @@ public final class SiteLink {
         return Optional.empty();
     }
 
-    private static boolean names(JsonNode sentences, String subject) {
+    private static List<JsonNode> findings(JsonNode status, String severity) {
+        return status.required("findings").valueStream().filter(one -> one.path("severity").asText().equals(severity)).toList();
+    }
+
+    private static boolean names(List<JsonNode> findings, String subject) {
         return Pattern.compile("\\b" + subject + "\\b")
-                .matcher(sentences.toString())
+                .matcher(findings.toString())
                 .find();
     }
 

@@ -51,7 +51,7 @@ public record Report(List<String> changes, List<Finding> findings) {
     public Report add(String code, String subject, String detail) {
         List<String> text = Objects.requireNonNull(TEXTS.get(code), code);
         String message = text.get(2).replace("%s", "%1$s").replace("%t", "%2$s").formatted(subject, detail);
-        findings.add(new Finding(text.get(1), code, subject, message, text.get(3)));
+        findings.add(new Finding(text.get(1), code, subject, message, text.get(3), text.subList(4, text.size())));
         return this;
     }
 
@@ -103,11 +103,11 @@ public record Report(List<String> changes, List<Finding> findings) {
     }
 
     public List<String> errors() {
-        return select(true).map(Finding::text).toList();
+        return Finding.texts(findings, true);
     }
 
     public List<String> notes() {
-        return select(false).map(Finding::text).toList();
+        return Finding.texts(findings, false);
     }
 
     private Stream<Finding> select(boolean blocks) {

@@ -189,8 +189,7 @@ record LinkViews(LinkContext context, LinkRow link) {
                 link.getSourceClusterId(),
                 link.getPaused(),
                 List.copyOf(topics),
-                report.errors(),
-                report.notes(),
+                
                 link.getIsFinished(),
                 report.firstChanges(),
                 report.findings().stream().distinct().toList());

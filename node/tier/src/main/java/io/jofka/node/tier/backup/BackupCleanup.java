@@ -43,8 +43,7 @@ record BackupCleanup(BackupContext cluster, BackupStore store, UsedObjects used,
         return usage.unreadable()
                 .map(listed -> "No chunk is deleted, because the manifest of the backup of " + listed.time()
                         + " cannot be read. Put " + store.unreadableKey(listed)
-                        + " back, or run 'jofka backup delete --at "
-                        + listed.time() + "'.");
+                        + " back, or delete that backup.");
     }
 
     /** A listing may lag. */

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.backup;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -119,17 +120,34 @@ public final class BackupContents {
         return access.acls().find(AclFilter.ALL);
     }
 
-    /** Sentences about everything that it lacks. */
-    public static Stream<String> damage(Backup backup) {
+    /** Everything that it lacks, and what it leaves out on purpose. */
+    private static List<Finding> findings(Backup backup) {
         return Stream.of(
-                        allLogs(backup).map(SavedLog::getProblem).filter(problem -> !problem.isEmpty()),
-                        backup.getDamageList().stream(),
-                        backup.getMissingTopicsList().stream().map(BackupContents::missingTopic))
-                .flatMap(Function.identity());
+                        incomplete(allLogs(backup)),
+                        backup.getDamageList().stream().map(BackupContents::damaged),
+                        backup.getMissingTopicsList().stream().map(BackupContents::missingTopic),
+                        backup.getNotesList().stream().map(BackupContents::leftOut))
+                .flatMap(Function.identity())
+                .toList();
     }
 
-    public static String missingTopic(String topic) {
-        return "Topic " + topic + " is missing, because it was being restored.";
+    public static Stream<Finding> incomplete(Stream<SavedLog> logs) {
+        return logs.filter(log -> !log.getProblem().isEmpty())
+                .map(log -> Finding.error("partition-incomplete", log.getTopic() + "-" + log.getPartition(), log.getProblem(), ""));
+    }
+
+    public static Finding missingTopic(String topic) {
+        return Finding.error("topic-missing", topic, "Topic " + topic + " is missing, because it was being restored.", "");
+    }
+
+    /** A manifest stores its damage as text. */
+    public static Finding damaged(String stored) {
+        return Finding.error("backup-damaged", "", stored, "");
+    }
+
+    /** A manifest stores its notes as text. */
+    public static Finding leftOut(String stored) {
+        return Finding.note("left-out", "", stored);
     }
 
     public static BackupSummary summary(Backup backup) {
@@ -142,7 +160,7 @@ public final class BackupContents {
                 .setBytes(allLogs(backup).mapToLong(BackupContents::bytes).sum())
                 .setAddedBytes(backup.getAddedBytes())
                 .addAllNotes(shortened(backup.getNotesList()))
-                .addAllDamage(shortened(damage(backup).toList()))
+                .addAllDamage(shortened(Finding.texts(findings(backup), true)))
                 .build();
     }
 
@@ -152,7 +170,7 @@ public final class BackupContents {
                 ? sentences
                 : Stream.concat(
                                 sentences.stream().limit(MAX_SUMMARY_SENTENCES),
-                                Stream.of("'jofka backup list --at TIME' shows " + more + " more."))
+                                Stream.of("The content of this backup lists " + more + " more."))
                         .toList();
     }
 
@@ -169,6 +187,7 @@ public final class BackupContents {
         Predicate<SavedProgress> shown = one ->
                 isVisible.test(ResourceType.GROUP, one.getName()) && isVisible.test(ResourceType.TOPIC, one.getTopic());
         RegistryState registry = new RegistryState(image.table(FeatureTable.SCHEMAS));
+        List<Finding> findings = findings(backup);
         return new BackupContent(
                 BackupContent.FORMAT,
                 time,
@@ -179,8 +198,7 @@ public final class BackupContents {
                 image.users().names().size(),
                 acls(image.access()).size(),
                 image.access().quotas().entities().size(),
-                damage(backup).toList(),
-                List.copyOf(backup.getNotesList()));
+                Finding.texts(findings, true), Finding.texts(findings, false), findings);
     }
 
     public static Map<String, List<SavedLog>> byTopic(Stream<SavedLog> logs) {

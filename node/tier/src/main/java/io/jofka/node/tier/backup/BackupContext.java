@@ -249,8 +249,9 @@ public record BackupContext(
         return image.topics().stream().filter(topic -> !topic.internal()).toList();
     }
 
-    public static ProblemException rejection(String detail) {
-        return new ProblemException(Fault.PRECONDITION_FAILED, detail);
+    /** @param suggestions the members of the request that may solve it */
+    public static ProblemException rejection(String detail, String... suggestions) {
+        return new ProblemException(Fault.PRECONDITION_FAILED, detail).suggest(suggestions);
     }
 
     /** Sets the offsets of a group that has no members. */

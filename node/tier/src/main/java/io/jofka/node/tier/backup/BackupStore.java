@@ -1,5 +1,7 @@
 package io.jofka.node.tier.backup;
 
+import com.google.common.collect.Streams;
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -32,7 +34,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -305,10 +306,14 @@ public final class BackupStore {
         return chunkDirectory() + HexFormat.of().toHexDigits(random);
     }
 
-    public BackupInfo info(Listed listed, BackupSummary summary, List<String> damage) {
-        List<String> all = Stream.concat(summary.getDamageList().stream(), damage.stream())
+    public BackupInfo info(Listed listed, BackupSummary summary, List<Finding> damage) {
+        List<Finding> findings = Streams.concat(
+                        summary.getDamageList().stream().map(BackupContents::damaged),
+                        damage.stream(),
+                        summary.getNotesList().stream().map(BackupContents::leftOut))
                 .distinct()
                 .toList();
+        List<String> all = Finding.texts(findings, true);
         return new BackupInfo(
                 generation,
                 listed.time(),
@@ -318,7 +323,7 @@ public final class BackupStore {
                 summary.getBytes(),
                 summary.getAddedBytes(),
                 all,
-                List.copyOf(summary.getNotesList()),
+                Finding.texts(findings, false), findings,
                 summary.getCluster(),
                 summary.getRecords());
     }

@@ -78,7 +78,7 @@ public final class FolderBackup {
         } catch (ProblemException e) {
             throw new ProblemException(
                     e.problem().fault(),
-                    e.problem().detail() + " Use a user with the right to all of them, or select topics with --topic.");
+                    e.problem().detail() + " Use a user with the right to all of them, or select topics.").suggest("topics");
         }
     }
 
@@ -93,7 +93,7 @@ public final class FolderBackup {
             throw new ProblemException(
                     e.problem().fault(),
                     "Users, ACLs and quotas cannot be saved: " + e.problem().detail()
-                            + " To save the rest, add --no-access.");
+                            + " To save the rest, leave them out.").suggest("withoutAccess");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.folder;
 
+import io.jofka.node.tier.backup.BackupContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
@@ -12,7 +13,6 @@ import io.jofka.api.model.BackupTransferCall;
 import io.jofka.api.model.BackupTransferSpec;
 import io.jofka.api.model.FolderBackupSpec;
 import io.jofka.node.common.Network;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.rest.CallerAccess;
@@ -126,40 +126,27 @@ public final class Transfers {
         ClientFolder folder = new ClientFolder(
                 platform.clock(),
                 Math.min(MAX_ANSWER_BYTES, platform.data().limits().maxBodyBytes()));
-        CompletableFuture<Outcome<BackupTransfer>> outcome = new CompletableFuture<>();
-        transfers.put(
-                id,
-                new Running(
-                        principal(),
-                        folder,
-                        new ChangeAudit(platform.security().audit())
-                                .report(
-                                        operation,
-                                        "cluster",
-                                        Parameters.abbreviate(details),
-                                        outcome,
-                                        ChangeAudit::fault)
-                                .thenApply(ProblemException::valueOrThrow)));
-        Thread.ofVirtual()
-                .name("jofka-transfer")
-                .start(() -> caller.serve(() -> outcome.complete(attempt(() -> work.apply(folder)))));
+        CompletableFuture<BackupTransfer> result = new CompletableFuture<>();
+        var fault = result.handle((_, e) -> Optional.ofNullable((ProblemException) e).map(known -> known.problem().fault()));
+        var logged = new ChangeAudit(platform.security().audit())
+                .report(operation, "cluster", Parameters.abbreviate(details), fault, Function.identity());
+        transfers.put(id, new Running(principal(), folder, logged.thenCompose(_ -> result)));
+        Thread.ofVirtual().name("jofka-transfer").start(() -> caller.serve(() -> {
+            try {
+                result.complete(work.apply(folder));
+            } catch (RuntimeException e) {
+                result.completeExceptionally(problem(e));
+            }
+        }));
     }
 
-    private static Outcome<BackupTransfer> attempt(Supplier<BackupTransfer> work) {
-        try {
-            return new Outcome.Ok<>(work.get());
-        } catch (RuntimeException e) {
-            if (Throwables.getRootCause(e) instanceof ProblemException known) {
-                // a client would repeat a request with a transient problem, but the transfer has ended
-                Fault fault = known.problem().fault();
-                return Outcome.rejected(
-                        fault.retriable() ? Fault.PRECONDITION_FAILED : fault,
-                        known.problem().detail());
-            }
-            LOG.log(System.Logger.Level.WARNING, "A transfer has failed", e);
-            return Outcome.rejected(
-                    Fault.PRECONDITION_FAILED, "The folder is not a valid backup. The log of the node has details.");
+    private static ProblemException problem(RuntimeException failure) {
+        if (Throwables.getRootCause(failure) instanceof ProblemException known) {
+            // a client would repeat a request with a transient problem, but the transfer has ended
+            return known.problem().fault().retriable() ? BackupContext.rejection(known.problem().detail()) : known;
         }
+        LOG.log(System.Logger.Level.WARNING, "A transfer has failed", failure);
+        return BackupContext.rejection("The folder is not a valid backup. The log of the node has details.");
     }
 
     private static String principal() {
@@ -192,7 +179,7 @@ public final class Transfers {
                         ? handle(request)
                         : forward(node, request);
         if (!response.getFault().isEmpty()) {
-            throw new ProblemException(Fault.named(response.getFault()).orElse(Fault.INTERNAL), response.getDetail());
+            throw new ProblemException(Fault.named(response.getFault()).orElse(Fault.INTERNAL), response.getDetail()).suggest(response.getSuggestionsList().toArray(String[]::new));
         }
         return response.getBody().toByteArray();
     }
@@ -222,7 +209,7 @@ public final class Transfers {
                     .build();
         } catch (ProblemException e) {
             return response.setFault(e.problem().fault().name())
-                    .setDetail(e.problem().detail())
+                    .setDetail(e.problem().detail()).addAllSuggestions(e.problem().suggestions())
                     .build();
         }
     }

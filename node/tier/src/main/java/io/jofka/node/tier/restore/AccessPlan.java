@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -27,18 +28,18 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
     private static final int ITEMS_AT_ONCE = 500;
 
     /** Changes nothing, and throws a problem for whatever would stop the restore. */
-    static AccessPlan of(RestoreInput input, List<String> notes) {
+    static AccessPlan of(RestoreInput input, List<Finding> notes) {
         RestoreRequest request = input.request();
         AccessTables saved = input.savedImage().access();
         AccessPlan missing = missing(saved, input.ownImage().access());
         if (!request.hasAccess()) {
             if (request.isForAllTopics() && !request.isCopy() && input.backup().getAccessItems() > 0) {
-                notes.add("The backup also has "
-                        + missing(saved, AccessTables.EMPTY).summary() + ". To restore them, add --access.");
+                notes.add(Finding.note("access-not-restored", "", "The backup also has "
+                        + missing(saved, AccessTables.EMPTY).summary() + ".", "They are restored only on request.", "access"));
             }
             return new AccessPlan(List.of(), List.of(), List.of());
         } else if (input.backup().getLacksAccess()) {
-            throw BackupContext.rejection("The backup has no users, ACLs and quotas. Leave out --access.");
+            throw BackupContext.rejection("The backup has no users, ACLs and quotas. ");
         }
         CallerAccess caller = CallerAccess.current();
         caller.require(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name());
@@ -48,7 +49,7 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
         if (!missing.users().stream().map(UserChange::user).allMatch(caller::mayChangeUser)) {
             throw new ProblemException(Fault.FORBIDDEN, "Only a super user can restore super users.");
         }
-        notes.add((request.isDryRun() ? "Would add " : "Added ") + missing.summary() + ".");
+        notes.add(Finding.note("access-added", "", (request.isDryRun() ? "Would add " : "Added ") + missing.summary() + "."));
         return missing;
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.records.read.OffsetSpec;
@@ -108,13 +109,12 @@ final class BackupChooser {
                         : ambiguity(found.stream()
                                 .sorted(Comparator.comparingLong(
                                         one -> -one.listed().timeMs()))
-                                .map(this::describe)));
+                                .map(this::describe), true));
     }
 
     private String describe(SourceBackup one) {
         BackupSummary summary = BackupContents.summary(one.backup());
-        return "--generation " + one.directory().generation() + " --at "
-                + one.listed().time() + ": cluster "
+        return one.listed().time() + " in generation " + one.directory().generation() + ": cluster "
                 + summary.getCluster() + " with " + count(summary.getTopics(), "topic") + " and "
                 + count(summary.getRecords(), "record")
                 + one.backup().getMetadata().getAncestorsList().stream()
@@ -164,14 +164,13 @@ final class BackupChooser {
                                         one.listed().timeMs() > chosen.listed().timeMs()))) {
             throw ambiguity(request, candidates, false);
         }
-        Backup.Builder noted = chosen.backup().toBuilder();
-        others.stream()
+        List<Finding> notes = others.stream()
                 .filter(one -> hasLastingVersions(request)
                         && one.listed().timeMs() < chosen.listed().timeMs())
                 .limit(MAX_SHOWN)
-                .forEach(one -> noted.addNotes("Not included, because it was deleted before this backup: "
-                        + describe(request, one, false) + "."));
-        return new SourceBackup(source, chosen.directory(), chosen.listed(), noted.build());
+                .map(one -> Finding.note("deleted-before-backup", one.item().name(), "Not included, because it was deleted before this backup: " + describe(request, one) + ".", "To restore it, choose its last backup, of " + one.listed().time() + ".", "at=" + one.listed().time()))
+                .toList();
+        return new SourceBackup(source, chosen.directory(), chosen.listed(), chosen.backup(), notes);
     }
 
     /** Only topics keep their version through a restore. */
@@ -258,10 +257,10 @@ final class BackupChooser {
                 .flatMap(one -> one.sightings.values().stream())
                 .sorted(Comparator.<Sighting>comparingLong(one -> -one.listed().timeMs())
                         .thenComparing(one -> one.item().name()))
-                .map(one -> describe(request, one, namesGeneration)));
+                .map(one -> one.listed().time() + (namesGeneration ? " in generation " + one.generation() : "") + ": " + describe(request, one)), namesGeneration);
     }
 
-    private static String describe(RestoreRequest request, Sighting one, boolean namesGeneration) {
+    private static String describe(RestoreRequest request, Sighting one) {
         String what = switch (request.kind()) {
             case TOPIC, CLUSTER -> "topic " + one.item().name() + " with " + count(one.size(), "record");
             case QUEUE, GROUP ->
@@ -273,18 +272,16 @@ final class BackupChooser {
                         one.size());
             case ACCESS -> one.size() + " users, ACLs and quotas";
         };
-        return (namesGeneration ? "--generation " + one.generation() + " " : "") + "--at "
-                + one.listed().time() + ": " + what + " in cluster " + one.cluster();
+        return what + " in cluster " + one.cluster();
     }
 
-    private static ProblemException ambiguity(Stream<String> newestFirst) {
+    private static ProblemException ambiguity(Stream<String> newestFirst, boolean namesGeneration) {
         List<String> all = newestFirst.toList();
         return BackupContext.rejection(
-                "Several backups could be meant, so nothing has changed. Choose one with these options:\n  "
+                "Several backups could be meant, so nothing has changed. Choose one of those below.\n  "
                         + all.stream().limit(MAX_SHOWN).collect(Collectors.joining("\n  "))
                         + (all.size() > MAX_SHOWN
-                                ? "\n  and " + (all.size() - MAX_SHOWN) + " earlier ones, which any other --at selects"
-                                : ""));
+                                ? "\n  and " + (all.size() - MAX_SHOWN) + " earlier ones, which any other time selects" : ""), namesGeneration ? new String[] {"generation", "at"} : new String[] {"at"});
     }
 
     private ProblemException notFound(RestoreRequest request, Collection<Findings> all) {

@@ -82,7 +82,7 @@ public record BackupSource(String url, ObjectStore store, Predicate<String> isKn
         return directory.info(
                 listed,
                 summary.orElse(BackupSummary.getDefaultInstance()),
-                summary.isPresent() ? List.of() : List.of(damagedManifest(directory, listed)));
+                summary.isPresent() ? List.of() : List.of(BackupContents.damaged(damagedManifest(directory, listed))));
     }
 
     static String damagedManifest(BackupStore directory, BackupStore.Listed listed) {
@@ -125,6 +125,6 @@ public record BackupSource(String url, ObjectStore store, Predicate<String> isKn
                                 .ifPresent(object::setFolder));
             }
         }
-        return new SourceBackup(this, directory, listed, located.build());
+        return new SourceBackup(this, directory, listed, located.build(), List.of());
     }
 }

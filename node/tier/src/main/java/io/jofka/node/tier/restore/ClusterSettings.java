@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
@@ -25,9 +26,9 @@ import java.util.stream.Stream;
 /**
  * Plans the metadata that a whole cluster gets before its topics. Pure.
  *
- * @param notes receives sentences for the operator
+ * @param notes receives what the operator should know
  */
-record ClusterSettings(RestoreChecks checks, List<String> notes) {
+record ClusterSettings(RestoreChecks checks, List<Finding> notes) {
     /** No inner list may be split. */
     List<List<MetadataRecord>> steps() {
         RestoreInput input = checks.input();
@@ -81,12 +82,11 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
         MetadataImage saved = input.savedImage();
         saved.allNodeConfigs().keySet().stream()
                 .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
-                .forEach(key -> notes.add(
-                        "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new."));
+                .forEach(key -> notes.add(Finding.note("node-settings-not-restored", NamedConfigs.owner(key), "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new.")));
         saved.topics().stream()
                 .filter(topic -> !BalanceState.pins(saved, topic.id()).isEmpty())
                 .forEach(topic ->
-                        notes.add("The pins of topic " + topic.name() + " are not restored: the nodes are new."));
+                        notes.add(Finding.note("pins-not-restored", topic.name(), "The pins of topic " + topic.name() + " are not restored: the nodes are new.")));
         BackupSource source = input.source().source();
         for (BackupStore directory : source.generations()) {
             source.newest(directory, _ -> true, _ -> true)
@@ -94,9 +94,8 @@ record ClusterSettings(RestoreChecks checks, List<String> notes) {
                             .getMetadata()
                             .getAncestorsList()
                             .contains(input.source().directory().generation()))
-                    .ifPresent(other -> notes.add(
-                            "Generation " + directory.generation() + " was restored from this one, and last saved at "
-                                    + other.listed().time() + ". Its records and changes are not included."));
+                    .ifPresent(other -> notes.add(Finding.note("later-generation", directory.generation(), "Generation " + directory.generation() + " was restored from this one, and last saved at "
+                                    + other.listed().time() + ". Its records and changes are not included.")));
         }
     }
 

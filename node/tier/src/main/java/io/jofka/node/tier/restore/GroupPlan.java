@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import io.jofka.api.model.BackupGroup;
 import io.jofka.node.access.AclOperation;
@@ -48,7 +49,7 @@ record GroupPlan(
         Map<String, String> configs) {
     /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
     static List<GroupPlan> of(
-            RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<String> notes) {
+            RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<Finding> notes) {
         RestoreRequest request = input.request();
         Stream<SavedProgress> selected = input.backup().getGroupsList().stream()
                 .filter(one -> request.kind() == RestoreRequest.Kind.GROUP
@@ -64,12 +65,12 @@ record GroupPlan(
             caller.require(AclOperation.READ, ResourceType.GROUP, name);
             if (queues.contains(name)) {
                 throw BackupContext.rejection(
-                        "Group " + name + " has the name of a queue. Delete that, or add --no-groups.");
+                        "Group " + name + " has the name of a queue. Delete that, or leave out the groups.", "withoutGroups");
             }
             OffsetPlan plan = compare(input, name, positions, own.get(name));
             if (plan.has("group-has-members")) {
-                throw BackupContext.rejection("Group " + name + " has members, so its offsets cannot be set. Stop them"
-                        + (request.restoresTopics() ? ", or add --no-groups." : ", and repeat the restore."));
+                String stop = "Group " + name + " has members, so its offsets cannot be set. Stop them";
+                throw request.restoresTopics() ? BackupContext.rejection(stop + ", or leave out the groups.", "withoutGroups") : BackupContext.rejection(stop + ", and repeat the restore.");
             }
             var written = plan.commits().stream().map(NewOffset::partition).collect(Collectors.toSet());
             List<Position> changed = positions.stream()
@@ -113,26 +114,26 @@ record GroupPlan(
 
     /** A consumer commits only where it has read, so its later offsets in other partitions would skip what it is meant to repeat. */
     private static List<TopicPartition> restarted(
-            RestoreInput input, String group, List<Position> saved, List<TopicPartition> later, List<String> notes) {
+            RestoreInput input, String group, List<Position> saved, List<TopicPartition> later, List<Finding> notes) {
         for (Position one : saved) {
             long start = new ExistingLog(input.cluster(), one.partition()).start();
             if (OffsetGaps.used(input.ownImage(), one.partition(), one.offset(), start) > 0) {
-                notes.add("Group " + group + " continues at offset " + start + " of "
+                notes.add(Finding.note("group-records-deleted", group, "Group " + group + " continues at offset " + start + " of "
                         + one.topic().name() + "-" + one.partition().partition()
-                        + ", because the earlier records have been deleted.");
+                        + ", because the earlier records have been deleted."));
             }
         }
         List<TopicPartition> restarted = new ArrayList<>();
         later.forEach(partition -> input.ownImage().topic(partition.topicId()).ifPresent(topic -> {
             CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name());
             restarted.add(partition);
-            notes.add("Group " + group + " had no offset in " + topic.name() + "-" + partition.partition()
-                    + " at the backup, so it starts at the first record there.");
+            notes.add(Finding.note("group-restarted", group, "Group " + group + " had no offset in " + topic.name() + "-" + partition.partition()
+                    + " at the backup, so it starts at the first record there."));
         }));
         return restarted;
     }
 
-    private static Map<String, String> configs(RestoreInput input, String savedName, String name, List<String> notes) {
+    private static Map<String, String> configs(RestoreInput input, String savedName, String name, List<Finding> notes) {
         Map<String, String> own = input.ownImage().nodeConfigs(NamedConfigs.GROUP.key(name));
         Map<String, String> missing = Map.copyOf(Maps.filterKeys(
                 input.savedImage().nodeConfigs(NamedConfigs.GROUP.key(savedName)),
@@ -144,7 +145,7 @@ record GroupPlan(
             }
             return missing;
         } catch (ProblemException e) {
-            notes.add(RestoreRun.omission("The settings of group " + name + " are not restored", e));
+            notes.add(RestoreRun.omission("group-settings-not-restored", name, "The settings of group " + name + " are not restored", e));
             return Map.of();
         }
     }

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import io.jofka.api.model.BackupGroup;
 import io.jofka.node.metadata.MetadataRecord;
@@ -56,8 +57,8 @@ record QueuePlan(
                         BackupContext.rowValue("1").filter(_ -> resumes)));
     }
 
-    /** Call it when the topics have their records and types. Returns sentences about the schedules that are left out. */
-    List<String> apply(RestoreInput input, BiConsumer<String, Schedule> importer) {
+    /** Call it when the topics have their records and types. Returns notes about the schedules that are left out. */
+    List<Finding> apply(RestoreInput input, BiConsumer<String, Schedule> importer) {
         List<QueueStates.Progress> progress = positions.stream()
                 .map(one -> new QueueStates.Progress(
                         one.partition(), one.offset(), one.saved().getOpenList()))
@@ -65,14 +66,13 @@ record QueuePlan(
         if (!topics.isEmpty() || input.request().isCluster()) {
             input.cluster().queues().restore(queue, topics, progress);
         }
-        List<String> notes = new ArrayList<>();
+        List<Finding> notes = new ArrayList<>();
         BiConsumer<String, Schedule> restore = isTrusted ? input.cluster().queues()::restoreSchedule : importer;
         for (Schedule schedule : schedules) {
             try {
                 restore.accept(queue.name(), schedule);
             } catch (ProblemException e) {
-                notes.add(RestoreRun.omission(
-                        "Schedule " + schedule.getName() + " of queue " + queue.name() + " is not restored", e));
+                notes.add(RestoreRun.omission("schedule-not-restored", queue.name() + "/" + schedule.getName(), "Schedule " + schedule.getName() + " of queue " + queue.name() + " is not restored", e));
             }
         }
         return notes;

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Decides what becomes of the saved queues, and of those that read restored topics here. Changes nothing; blocks, and throws problems. */
 record QueuePlanner(
-        RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<String> notes) {
+        RestoreInput input, List<TopicPlan> topics, List<GroupResponse.Listed> ownGroups, List<Finding> notes) {
     private static final String DEAD_LETTER_TOPIC = QueueConfigs.DEAD_LETTER_TOPIC.name();
 
     List<QueuePlan> plan() {
@@ -77,9 +78,8 @@ record QueuePlanner(
         if (read.isEmpty()) {
             return Optional.empty();
         } else if (!input.request().hasGroups()) {
-            notes.add(
-                    "Queue " + queue.name()
-                            + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'.");
+            notes.add(Finding.note("queue-without-state", queue.name(), "Queue " + queue.name()
+                            + " is paused, because it gets no saved state and would deliver all restored records.", "Reset it, and run 'jofka queue resume'."));
             return Optional.of(new QueuePlan(queue, List.of(), List.of(), Map.of(), false, List.of(), true));
         }
         boolean skips = input.configs()
@@ -87,10 +87,10 @@ record QueuePlanner(
                 .orElse(QueueConfigs.OFFSET_RESET.defaultValue())
                 .strip()
                 .equalsIgnoreCase("latest");
-        read.forEach(topic -> notes.add("The backup has no state of queue " + queue.name() + " in topic " + topic.name()
+        read.forEach(topic -> notes.add(Finding.note("queue-not-in-backup", queue.name(), "The backup has no state of queue " + queue.name() + " in topic " + topic.name()
                 + ". The queue " + (skips ? "skips" : "delivers") + " the restored records, because its "
                 + QueueConfigs.OFFSET_RESET.name() + " is " + (skips ? "" : "not ")
-                + "latest. It is paused until 'jofka queue resume'."));
+                + "latest. It is paused until 'jofka queue resume'.")));
         List<Position> starts = read.stream()
                 .flatMap(topic -> topic.logs().stream()
                         .map(log -> new Position(
@@ -122,9 +122,8 @@ record QueuePlanner(
                 : read.stream().filter(getsState).map(TopicPlan::name).toList();
         if (names.isEmpty() && !request.isCluster()) {
             if (!read.isEmpty()) {
-                notes.add(
-                        "Queue " + name
-                                + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored.");
+                notes.add(Finding.note("queue-unchanged", name, "Queue " + name
+                                + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored."));
             }
             return Optional.empty();
         } else if (existing.isEmpty()) {
@@ -145,12 +144,12 @@ record QueuePlanner(
                                 .toList())
                         .build();
         boolean resumes = isNew && request.resumesQueues() && !definition.hasPush();
-        notes.add("Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
+        notes.add(Finding.note(resumes ? "queue-resumed" : "queue-paused", name, "Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
                 + (resumes ? " runs again." : " is paused until 'jofka queue resume'.")
                 + " Jobs that were finished or cancelled after the backup are open again"
-                + existing.map(queue -> exceptIn(queue, names)).orElse("") + ".");
+                + existing.map(queue -> exceptIn(queue, names)).orElse("") + "."));
         if (existing.isEmpty() && saved.definition().hasPush() && !isTrusted) {
-            notes.add(howToSet(name, saved.definition().getPush()));
+            notes.add(missingWebhook(name, saved.definition().getPush()));
         }
         SchedulePlanner schedules = new SchedulePlanner(input, name, existing, names, notes);
         return Optional.of(new QueuePlan(
@@ -198,20 +197,19 @@ record QueuePlanner(
                     + start + " have been deleted.";
             if (needed < position.log().getEndOffset() && !input.request().acceptsLoss()) {
                 throw BackupContext.rejection(loss
-                        + " The backup has those of its time: restore them with their queue under other names, with --topic "
-                        + topic + " --prefix TEXT. To do without them, add --accept-loss.");
+                        + " The backup has those of its time. Restore topic " + topic + " with its queue under other names, or accept the loss.", "prefix", "acceptLoss");
             }
-            notes.add(loss);
+            notes.add(Finding.note("queue-jobs-deleted", queue, loss));
         }
     }
 
     private void requireFreeName(String name) {
         if (name.isBlank() || name.length() > QueueAdmin.MAX_NAME) {
             throw BackupContext.rejection("The name of queue " + Parameters.abbreviate(name)
-                    + " is too long. Shorten the prefix, or add --no-groups.");
+                    + " is too long. Shorten the prefix, or leave out the queues.", "withoutGroups");
         } else if (ownGroups.stream().anyMatch(group -> group.group().equals(name))) {
             throw BackupContext.rejection(
-                    "Queue " + name + " has the name of a consumer group. Delete that, or add --no-groups.");
+                    "Queue " + name + " has the name of a consumer group. Delete that, or leave out the queues.", "withoutGroups");
         }
     }
 
@@ -226,9 +224,9 @@ record QueuePlanner(
                     && topics.stream().noneMatch(one -> one.name().equals(topic))) {
                 configs.remove(DEAD_LETTER_TOPIC);
                 configs.put("queue.keep.dead", "true");
-                notes.add("Queue " + name
+                notes.add(Finding.note("dead-letter-topic-missing", name, "Queue " + name
                         + " keeps its dead records instead of copying them, because the cluster has no topic " + topic
-                        + ".");
+                        + "."));
             }
         }
         if (input.isFolder()) {
@@ -237,19 +235,21 @@ record QueuePlanner(
         return Map.copyOf(configs);
     }
 
-    private static String howToSet(String queue, PushTarget push) {
-        return "Its records wait until you set its push to "
-                + URI.create(push.getUrl()).getHost() + " again: jofka queue push "
-                + quoted(queue) + " URL --secret-file FILE"
-                + (push.getHeadersCount() == 0 ? "" : " --headers-file FILE")
-                + " --concurrency " + push.getConcurrency() + " --request-timeout "
-                + Math.ceilDiv(push.getTimeoutMs(), 1_000)
-                + " --body " + (push.getWholeRecord() ? "record" : "value")
-                + (push.getHeaderPrefix().isEmpty() ? "" : " --header-prefix " + quoted(push.getHeaderPrefix()))
-                + (push.getWhere().isEmpty() ? "" : " --where " + quoted(push.getWhere()));
-    }
-
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+    /** Suggests the members with which {@code setPush} sets the webhook as it was. */
+    private static Finding missingWebhook(String queue, PushTarget push) {
+        Stream<String> members = Stream.of(
+                "secret",
+                push.getHeadersCount() == 0 ? "" : "headers",
+                "concurrency=" + push.getConcurrency(),
+                "timeoutMs=" + push.getTimeoutMs(),
+                "body=" + (push.getWholeRecord() ? "record" : "value"),
+                push.getHeaderPrefix().isEmpty() ? "" : "headerPrefix=" + push.getHeaderPrefix(),
+                push.getWhere().isEmpty() ? "" : "where=" + push.getWhere());
+        return Finding.note(
+                "webhook-not-restored",
+                queue,
+                "The webhook of queue " + queue + " is not restored, so its records wait.",
+                "Set its push to " + URI.create(push.getUrl()).getHost() + " again.",
+                members.filter(member -> !member.isEmpty()).toArray(String[]::new));
     }
 }

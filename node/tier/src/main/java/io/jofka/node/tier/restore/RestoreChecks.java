@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.FeatureTable;
@@ -26,10 +27,10 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
         RestoreRequest request = input.request();
         if (request.isCluster() && input.backup().getIsPartial()) {
             throw BackupContext.rejection(
-                    "The folder lacks settings that a whole cluster needs. Restore its topics with --topic '*'"
-                            + (input.backup().getLacksAccess() ? "." : ", and its users with --access."));
+                    "The folder lacks settings that a whole cluster needs. Restore its topics with the pattern *"
+ + (input.backup().getLacksAccess() ? "." : ", and then its users."), "topics");
         } else if (!request.isCluster() && SavedImages.isHalfRestored(input.ownImage())) {
-            throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it with --cluster.");
+            throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it first.");
         } else if (request.restoresTopics() && input.configs().isRecovering(input.ownImage())) {
             throw BackupContext.rejection(
                     "The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
@@ -43,7 +44,7 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
         }
     }
 
-    void reportAccess(List<String> notes) {
+    void reportAccess(List<Finding> notes) {
         SavedMetadata before = input.backup().getMetadata();
         nodes.stream()
                 .map(PeerSettings::policy)
@@ -62,7 +63,7 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
                                 .stream())
                 .distinct()
                 .forEach(added ->
-                        notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
+                        notes.add(Finding.note("stricter-security", "", "Clients may lose access: unlike the lost cluster, this one " + added + ".")));
     }
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
@@ -163,7 +164,7 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
         List<TopicImage> topics = BackupContext.topics(input.ownImage());
         if (stage == Stage.NONE && !topics.isEmpty()) {
             throw BackupContext.rejection("Restoring everything needs an empty cluster, but this one has the topic "
-                    + topics.getFirst().name() + ". For single topics, add --topic.");
+                    + topics.getFirst().name() + ". To restore single topics, name them.", "topics");
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.jofka.node.tier.restore;
 
+import com.google.common.collect.Streams;
+import com.google.common.collect.Lists;
+import io.jofka.api.model.Finding;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.RestoreReport;
@@ -64,21 +67,22 @@ record RestorePlan(
     record Readers(List<GroupPlan> groups, List<QueuePlan> queues, AccessPlan access) {}
 
     /** @param missingKeys the objects that the damage names */
-    record Findings(List<String> notes, List<String> damage, Set<String> missingKeys) {}
+    record Findings(List<Finding> notes, List<Finding> damage, Set<String> missingKeys) {}
 
     /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
     static RestorePlan of(RestoreInput input) {
         RestoreRequest request = input.request();
-        List<String> notes = new ArrayList<>(input.backup().getNotesList());
-        List<String> damage = new ArrayList<>(input.backup().getDamageList());
+        List<Finding> notes = new ArrayList<>(Lists.transform(input.backup().getNotesList(), BackupContents::leftOut));
+        notes.addAll(input.source().notes());
+        List<Finding> damage = new ArrayList<>(Lists.transform(input.backup().getDamageList(), BackupContents::damaged));
         RestoreChecks checks = new RestoreChecks(input, PeerSettings.collect(input.cluster(), request.isCluster()));
         checks.requireSuitableCluster();
         List<TopicPlan> topics = new TopicPlanner(input, checks.nodes(), notes, damage).plan();
         boolean isDone = request.isCluster() && input.stage() == Lineage.Stage.RESTORED;
         if (isDone && topics.stream().anyMatch(TopicPlan::isWritten)) {
-            throw BackupContext.rejection("This cluster was restored before. To restore a topic again, add --topic.");
+            throw BackupContext.rejection("This cluster was restored before. To restore a topic again, name it.", "topics");
         } else if (isDone) {
-            notes.add("This backup was restored before; nothing has changed now.");
+            notes.add(Finding.note("restored-before", "", "This backup was restored before; nothing has changed now."));
         }
         List<GroupResponse.Listed> ownGroups = input.cluster()
                 .withRetries(
@@ -94,10 +98,7 @@ record RestorePlan(
                         topics.stream().filter(TopicPlan::isWritten).flatMap(topic -> topic.logs().stream()),
                         keys.stream().flatMap(List::stream))
                 .toList();
-        logs.stream()
-                .map(SavedLog::getProblem)
-                .filter(problem -> !problem.isEmpty())
-                .forEach(damage::add);
+        BackupContents.incomplete(logs.stream()).forEach(damage::add);
         List<SourceBackup.BackupObject> missing = input.source().missing(input.cluster(), logs, request.acceptsLoss());
         missing.forEach(piece -> damage.add(piece.damage()));
         input.backup().getMissingTopicsList().stream()
@@ -115,12 +116,12 @@ record RestorePlan(
                 readers,
                 new Findings(
                         notes.stream().distinct().toList(),
-                        damage.stream().distinct().sorted().toList(),
+                        damage.stream().distinct().sorted(Comparator.comparing(Finding::message)).toList(),
                         missing.stream().map(SourceBackup.BackupObject::key).collect(Collectors.toUnmodifiableSet())));
     }
 
     /** Present if producers can continue in the restored topics. */
-    private static Optional<List<SavedLog>> keys(RestoreInput input, List<TopicPlan> topics, List<String> notes) {
+    private static Optional<List<SavedLog>> keys(RestoreInput input, List<TopicPlan> topics, List<Finding> notes) {
         if (input.request().isCopy()
                 || input.backup().getLacksIds()
                 || topics.stream().noneMatch(TopicPlan::isWritten)) {
@@ -129,8 +130,7 @@ record RestorePlan(
             throw BackupContext.rejection("The producer ids of the backup are invalid.");
         } else if (!CallerAccess.current()
                 .isVisible(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name())) {
-            notes.add(
-                    "Producer ids and idempotency keys are not restored, because this user may not alter the cluster. Restart all producers of the topics.");
+            notes.add(Finding.note("keys-not-restored", "", "Producer ids and idempotency keys are not restored, because this user may not alter the cluster.", "Restart all producers of the topics."));
             return Optional.empty();
         }
         return Optional.of(List.copyOf(input.backup().getKeysList()));
@@ -145,7 +145,13 @@ record RestorePlan(
     }
 
     /** @param notes and {@code damage} of the run */
-    RestoreReport report(List<String> notes, Collection<String> damage) {
+    RestoreReport report(List<Finding> notes, Collection<Finding> damage) {
+        List<Finding> all = Streams.concat(
+                        Stream.concat(findings.damage().stream(), damage.stream()).sorted(Comparator.comparing(Finding::message)),
+                        findings.notes().stream(),
+                        notes.stream())
+                .distinct()
+                .toList();
         Instant time = input.source().listed().time();
         List<TopicPlan> shown = input.request().restoresTopics() ? topics : List.of();
         AccessPlan access = readers.access();
@@ -167,14 +173,7 @@ record RestorePlan(
                         : access.acls().size(),
                 input.request().isCluster()
                         ? input.savedImage().access().quotas().entities().size()
-                        : access.quotas().size(),
-                Stream.concat(findings.damage().stream(), damage.stream())
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                Stream.concat(findings.notes().stream(), notes.stream())
-                        .distinct()
-                        .toList());
+                        : access.quotas().size(), Finding.texts(all, true), Finding.texts(all, false), all);
         return new RestoreReport(
                 input.source().directory().generation(),
                 time,
@@ -193,7 +192,7 @@ record RestorePlan(
                                         0)))
                         .toList(),
                 Objects.requireNonNull(content.damage()),
-                Objects.requireNonNull(content.notes()),
+                Objects.requireNonNull(content.notes()), all,
                 content);
     }
 }

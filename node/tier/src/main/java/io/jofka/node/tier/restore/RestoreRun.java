@@ -1,5 +1,7 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.node.rest.Problem;
+import io.jofka.api.model.Finding;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import com.google.common.base.Throwables;
@@ -44,8 +46,8 @@ final class RestoreRun {
     private final BackupContext cluster;
     private final ObjectStore tierStore;
     private final BiConsumer<String, Schedule> schedules;
-    private final List<String> notes = new ArrayList<>();
-    private final Set<String> damage = ConcurrentHashMap.newKeySet();
+    private final List<Finding> notes = new ArrayList<>();
+    private final Set<Finding> damage = ConcurrentHashMap.newKeySet();
     private long revision;
     private long restoredBytes;
     private long percent;
@@ -69,17 +71,17 @@ final class RestoreRun {
         try {
             apply();
         } catch (ProblemException | CompletionException e) {
-            String why = e instanceof ProblemException known
-                    ? known.problem().detail()
-                    : "The store failed: " + Throwables.getRootCause(e).getMessage() + ".";
+            Problem why = e instanceof ProblemException known
+                    ? known.problem()
+                    : Problem.of(Fault.OUTCOME_UNKNOWN, "The store failed: " + Throwables.getRootCause(e).getMessage() + ".");
             // the next attempt cannot tell which users and ACLs were replaced
             throw new ProblemException(
                     Fault.OUTCOME_UNKNOWN,
-                    why + " The restore is unfinished; repeat it to continue."
+                    why.detail() + " The restore is unfinished; repeat it to continue."
                             + (input.request().isCluster()
                                     ? " When it has finished: "
-                                            + String.join(" ", plan.findings().notes())
-                                    : ""));
+                                            + String.join(" ", Finding.texts(plan.findings().notes(), false))
+                                    : "")).suggest(why.suggestions().toArray(String[]::new));
         }
         return plan.report(notes, damage);
     }
@@ -141,8 +143,8 @@ final class RestoreRun {
 
     private void onDamage(SourceBackup.BackupObject piece) {
         if (!input.request().acceptsLoss()) {
-            throw BackupContext.rejection(piece.damage() + " Repair the "
-                    + input.source().source().noun() + ", or restore the rest with --accept-loss.");
+            throw BackupContext.rejection(piece.damage().text() + " Repair the "
+                    + input.source().source().noun() + ", or accept the loss to restore the rest.", "acceptLoss");
         }
         damage.add(piece.damage());
     }
@@ -182,12 +184,12 @@ final class RestoreRun {
                 .toList());
     }
 
-    /** A sentence about something that the restore can do without. Rethrows problems that may pass. */
-    static String omission(String what, ProblemException cause) {
+    /** A note about something that the restore can do without. Rethrows problems that may pass. */
+    static Finding omission(String code, String subject, String what, ProblemException cause) {
         if (cause.problem().fault().retriable() || cause.problem().fault() == Fault.OUTCOME_UNKNOWN) {
             throw cause;
         }
-        return what + ": " + cause.problem().detail();
+        return Finding.note(code, subject, what + ": " + cause.problem().detail());
     }
 
     private synchronized void advance(long bytes, long totalBytes) {

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Sets;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclRule;
@@ -54,36 +55,37 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
     }
 
     /** @param pending false if an earlier attempt has made the changes, so that all differences stay */
-    List<String> notes(boolean pending) {
-        List<String> notes = new ArrayList<>();
+    List<Finding> notes(boolean pending) {
+        List<Finding> notes = new ArrayList<>();
         differingUsers()
                 .filter(own.users().names()::contains)
                 .forEach(user -> notes.add(userNote(user, pending && isReplaced(user))));
         for (AclRule acl : plan(_ -> true).acls(Step.REMOVE_ALLOWS, Step.REMOVE_DENIES)) {
-            notes.add(addedNote("The ACL '" + acl + "'", pending && isDeleted(acl)));
+            notes.add(addedNote("acl", acl.toString(), "The ACL '" + acl + "'", pending && isDeleted(acl)));
         }
         return notes;
     }
 
-    static List<String> superUserNotes(Collection<String> before, Collection<String> now) {
+    static List<Finding> superUserNotes(Collection<String> before, Collection<String> now) {
         return Stream.concat(before.stream(), now.stream())
                 .filter(principal -> before.contains(principal) != now.contains(principal))
                 .sorted()
-                .map(principal -> principal + (now.contains(principal) ? " is now" : " is no longer")
-                        + " a super user: jofka.security.super-users differs from that of the lost cluster.")
+                .map(principal -> Finding.note("super-user-differs", principal, principal + (now.contains(principal) ? " is now" : " is no longer")
+                        + " a super user: jofka.security.super-users differs from that of the lost cluster."))
                 .toList();
     }
 
-    private String userNote(String user, boolean replaced) {
+    private Finding userNote(String user, boolean replaced) {
         if (lost.users().credentials(user).isEmpty()) {
-            return addedNote("User " + user, replaced);
+            return addedNote("user", user, "User " + user, replaced);
         }
-        String lostPassword = " gets the password that it had in the lost cluster.";
-        return "User " + user + (replaced ? lostPassword : " keeps the password that it has in this cluster.");
+        return replaced
+                ? Finding.note("password-replaced", user, "User " + user + " gets the password that it had in the lost cluster.")
+                : Finding.note("password-kept", user, "User " + user + " keeps the password that it has in this cluster.");
     }
 
-    private static String addedNote(String subject, boolean deleted) {
-        return subject + (deleted ? " is deleted:" : " stays, although") + " the lost cluster did not have it.";
+    private static Finding addedNote(String kind, String subject, String words, boolean deleted) {
+        return Finding.note(kind + (deleted ? "-deleted" : "-kept"), subject, words + (deleted ? " is deleted:" : " stays, although") + " the lost cluster did not have it.");
     }
 
     private Stream<String> differingUsers() {

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -20,11 +21,11 @@ final class RestoredConfigs {
     private static final long EXPIRY_WARNING_MS = 3_600_000;
 
     private final RestoreInput input;
-    private final List<String> notes;
+    private final List<Finding> notes;
     private final Map<String, String> oldDefaults = new TreeMap<>();
 
-    /** @param notes receives sentences for the operator */
-    RestoredConfigs(RestoreInput input, List<PeerSettings> nodes, List<String> notes) {
+    /** @param notes receives what the operator should know */
+    RestoredConfigs(RestoreInput input, List<PeerSettings> nodes, List<Finding> notes) {
         this.input = input;
         this.notes = notes;
         if (input.request().restoresTopics()) {
@@ -42,8 +43,8 @@ final class RestoredConfigs {
             String after = staysSet ? now : input.savedImage().nodeConfigs("").getOrDefault(key.nodeKey(), now);
             String before = input.backup().getMetadata().getTopicDefaultsOrDefault(key.name(), after);
             if (!before.equals(after) && oldDefaults.put(key.name(), before) == null) {
-                notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
-                        + " is " + after + ".");
+                notes.add(Finding.note("default-kept", key.name(), "Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
+                        + " is " + after + "."));
             }
         }
     }
@@ -55,8 +56,8 @@ final class RestoredConfigs {
         if (!isTiered && TierTables.activation(input.savedImage(), saved.id()).isPresent()) {
             configs.keySet().removeIf(key -> key.startsWith("remote."));
             if (!input.request().isForLaterRecords()) {
-                notes.add("All records of topic " + saved.name()
-                        + " go to the disks, because this cluster has no jofka.tier.url.");
+                notes.add(Finding.note("topic-not-tiered", target.name(), "All records of topic " + saved.name()
+                        + " go to the disks, because this cluster has no jofka.tier.url."));
             }
         }
         Map<String, String> replaced = new TreeMap<>(target.ownConfigs());
@@ -71,8 +72,8 @@ final class RestoredConfigs {
                     key, input.backup().getMetadata().getTopicDefaultsMap().get(key));
             configs.put(key, value);
             if (before != null && !before.equals(value)) {
-                notes.add("Topic " + target.name() + " has " + key + "=" + value + " instead of the saved " + before
-                        + ".");
+                notes.add(Finding.note("config-replaced", target.name(), "Topic " + target.name() + " has " + key + "=" + value + " instead of the saved " + before
+                        + "."));
             }
         });
         return Map.copyOf(configs);
@@ -114,10 +115,9 @@ final class RestoredConfigs {
                                 : settings.retentionMs() >= 0 ? olderThan(horizonMs, log) : 0)
                 .sum();
         if (settings.delete() && expiring > 0) {
-            notes.add("The retention of topic " + topic.name() + " will delete up to "
+            notes.add(Finding.note("records-expire", topic.name(), "The retention of topic " + topic.name() + " will delete up to "
                     + BackupChooser.count(expiring, "restored record")
-                    + " within an hour. To keep them, restore it with --config retention.ms=-1"
-                    + (settings.retentionBytes() >= 0 ? " --config retention.bytes=-1." : "."));
+                    + " within an hour.", "To keep them, restore it with retention.ms=-1" + (settings.retentionBytes() >= 0 ? " and retention.bytes=-1." : "."), "configs"));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
@@ -92,14 +93,14 @@ public final class Restores {
                 SavedImages.unpack(chosen.backup().getMetadata().getRecords()),
                 own);
         RestorePlan plan = RestorePlan.of(input);
-        List<String> damage = plan.findings().damage();
+        List<String> damage = Finding.texts(plan.findings().damage(), true);
         if (request.isDryRun() || (request.isCluster() && input.stage() == Lineage.Stage.RESTORED)) {
             return plan.report(List.of(), List.of());
         } else if (!damage.isEmpty() && !request.acceptsLoss()) {
             throw BackupContext.rejection(
                     "The backup is damaged. "
                             + damage.stream().limit(MAX_LISTED_DAMAGE).collect(Collectors.joining(" "))
-                            + " A dry run lists everything. Choose another backup or other topics, or restore the rest with --accept-loss.");
+                            + " A dry run lists everything. Choose another backup or other topics, or accept the loss to restore the rest.", "acceptLoss");
         }
         return new RestoreRun(plan, tierStore, schedules).run();
     }

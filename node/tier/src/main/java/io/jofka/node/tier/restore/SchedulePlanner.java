@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.QueueSchedules;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param notes receives what is left out
  */
 record SchedulePlanner(
-        RestoreInput input, String queue, Optional<QueueRef> existing, List<String> topics, List<String> notes) {
+        RestoreInput input, String queue, Optional<QueueRef> existing, List<String> topics, List<Finding> notes) {
     /** The schedules of a queue in the backup, with the names that their topics get. */
     List<Schedule> saved(QueueRef saved) {
         List<SavedProgress> progress = input.backup().getQueuesList().stream()
@@ -63,7 +64,7 @@ record SchedulePlanner(
                     ? QueueSchedules.obstacle(own, schedule, now)
                     : Optional.of("its topic " + schedule.getTopic() + " is not");
             if (obstacle.isPresent() && (now.isEmpty() || hasTopic)) {
-                note(schedule, "is not restored, because " + obstacle.get() + ".");
+                note("schedule-not-restored", schedule, "is not restored, because " + obstacle.get() + ".");
             } else if (keepsRecords && now.isEmpty()) {
                 // its topic may have the records of any time up to the deletion of the queue
                 restored.add(schedule.toBuilder()
@@ -73,7 +74,7 @@ record SchedulePlanner(
                         .setState(ScheduleState.newBuilder()
                                 .setLastJob(schedule.getState().getLastJob()))
                         .build());
-                note(schedule, "continues now. It does not make up for the times since the queue was deleted.");
+                note("schedule-continues", schedule, "continues now. It does not make up for the times since the queue was deleted.");
             } else if (!keepsRecords && obstacle.isEmpty()) {
                 restored.add(schedule);
                 live.remove(schedule.getName());
@@ -88,9 +89,7 @@ record SchedulePlanner(
                         .setReachedMs(input.source().listed().timeMs())
                         .build();
                 restored.add(lacking);
-                note(
-                        now,
-                        "is not in the backup, so only its times after "
+                note("schedule-not-in-backup", now, "is not in the backup, so only its times after "
                                 + Instant.ofEpochMilli(ScheduleTimes.unknownUntilMs(lacking, now))
                                 + " are produced again.");
             }
@@ -101,15 +100,13 @@ record SchedulePlanner(
     private void noteUnknownTimes(Schedule saved, Schedule now) {
         long untilMs = ScheduleTimes.unknownUntilMs(saved, now);
         if (untilMs > saved.getReachedMs()) {
-            note(
-                    now,
-                    "cannot repeat its times from " + Instant.ofEpochMilli(saved.getReachedMs()) + " to "
+            note("schedule-times-unknown", now, "cannot repeat its times from " + Instant.ofEpochMilli(saved.getReachedMs()) + " to "
                             + Instant.ofEpochMilli(untilMs)
                             + ", because it was set anew, or changed more than once, after the backup.");
         }
     }
 
-    private void note(Schedule schedule, String predicate) {
-        notes.add("Schedule " + schedule.getName() + " of queue " + queue + " " + predicate);
+    private void note(String code, Schedule schedule, String predicate) {
+        notes.add(Finding.note(code, queue + "/" + schedule.getName(), "Schedule " + schedule.getName() + " of queue " + queue + " " + predicate));
     }
 }

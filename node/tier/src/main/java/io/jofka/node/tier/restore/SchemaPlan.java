@@ -21,7 +21,7 @@ import java.util.List;
  */
 record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
     /** Changes nothing. Blocks, and throws a problem for whatever would stop the restore. */
-    static SchemaPlan of(RestoreInput input, List<TopicPlan> topics, List<String> notes) {
+    static SchemaPlan of(RestoreInput input, List<TopicPlan> topics, List<Finding> notes) {
         RestoreRequest request = input.request();
         FeatureTable saved = input.savedImage().table(FeatureTable.SCHEMAS);
         if (request.isCluster()) {
@@ -49,7 +49,7 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
             long count = changed.filter(name -> !name.isEmpty()).distinct().count();
             String versions = BackupChooser.count(plan.added().size(), "schema version");
             String verb = request.isDryRun() ? "Would add " : "Added ";
-            notes.add(verb + versions + " of " + BackupChooser.count(count, "subject") + ".");
+            notes.add(Finding.note("schemas-added", "", verb + versions + " of " + BackupChooser.count(count, "subject") + "."));
         }
         var steps = plan.changes().stream()
                 .map(change -> List.<MetadataRecord>of(
@@ -59,7 +59,7 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
 
     private static SchemaCopy.Plan withoutConflict(SchemaCopy.Plan plan) {
         plan.findings().stream().filter(Finding::blocks).findFirst().ifPresent(conflict -> {
-            throw BackupContext.rejection("Schemas: " + conflict.message() + " To restore the rest, add --no-schemas.");
+            throw BackupContext.rejection("Schemas: " + conflict.message() + " To restore the rest, leave out the schemas.", "withoutSchemas");
         });
         return plan;
     }

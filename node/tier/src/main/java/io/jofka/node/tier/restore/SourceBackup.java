@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import io.jofka.api.batch.BadBatch;
@@ -36,8 +37,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A backup that is being read. Thread-safe; blocks. */
-record SourceBackup(BackupSource source, BackupStore directory, BackupStore.Listed listed, Backup backup) {
+/** A backup that is being read. Thread-safe; blocks. The notes come from the choice among the backups. */
+record SourceBackup(BackupSource source, BackupStore directory, BackupStore.Listed listed, Backup backup, List<Finding> notes) {
     private static final int WINDOW_BYTES = 4 << 20;
 
     /** No node has checked the batches of a folder. */
@@ -64,10 +65,15 @@ record SourceBackup(BackupSource source, BackupStore directory, BackupStore.List
             return object == null && log.getFile().isEmpty();
         }
 
-        String damage() {
-            return log.getTopic() + "-" + log.getPartition() + ": Offsets " + Math.max(baseOffset, log.getStartOffset())
-                    + " to " + (endOffset - 1) + " are unreadable: " + key + " is missing or damaged.";
+        Finding damage() {
+            return unreadable(log, "Offsets " + Math.max(baseOffset, log.getStartOffset())
+                    + " to " + (endOffset - 1) + " are unreadable: " + key + " is missing or damaged.");
         }
+    }
+
+    static Finding unreadable(SavedLog log, String why) {
+        String partition = log.getTopic() + "-" + log.getPartition();
+        return Finding.error("records-unreadable", partition, partition + ": " + why, "");
     }
 
     /** @param bytes of a chunk; other objects are too large to be read ahead */

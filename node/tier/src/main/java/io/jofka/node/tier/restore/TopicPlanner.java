@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.jofka.node.access.AclOperation;
@@ -45,11 +46,11 @@ final class TopicPlanner {
     private final RestoreRequest request;
     private final MetadataImage own;
     private final RestoredConfigs configs;
-    private final List<String> notes;
-    private final List<String> damage;
+    private final List<Finding> notes;
+    private final List<Finding> damage;
 
-    /** @param notes and {@code damage} receive sentences for the operator */
-    TopicPlanner(RestoreInput input, List<PeerSettings> nodes, List<String> notes, List<String> damage) {
+    /** @param notes and {@code damage} receive what the operator should know */
+    TopicPlanner(RestoreInput input, List<PeerSettings> nodes, List<Finding> notes, List<Finding> damage) {
         this.input = input;
         this.request = input.request();
         this.own = input.ownImage();
@@ -87,28 +88,25 @@ final class TopicPlanner {
                             .map(Problem::detail)
                             .distinct()
                             .limit(MAX_LISTED_OBSTACLES)
-                            .collect(Collectors.joining("\n  ")));
+                            .collect(Collectors.joining("\n  "))).suggest(obstacles.getFirst().suggestions().toArray(String[]::new));
         }
         topics.stream().filter(TopicPlan::isWritten).forEach(topic -> {
             configs.noteExpiry(topic);
             if (topic.gap() > 0) {
-                notes.add("New records start " + BackupChooser.count(topic.gap(), "offset")
-                        + " after the restored ones, so that none gets the offset of a lost record.");
+                notes.add(Finding.note("offset-gap", "", "New records start " + BackupChooser.count(topic.gap(), "offset")
+                        + " after the restored ones, so that none gets the offset of a lost record."));
             }
             if (topic.isTiered()
                     && !input.isFolder()
                     && !input.backup().getCopiesTieredRecords()
                     && !request.isForLaterRecords()) {
-                notes.add(
-                        "For the later records that tiering has uploaded, use --topic NAME --as OTHER --later-records --generation "
-                                + input.source().directory().generation() + " --at "
-                                + input.source().listed().time() + ".");
+                notes.add(Finding.note("later-records", "", "Tiering may have uploaded later records.", "Restore them under another name, one topic at a time, from the backup of "
+ + input.source().listed().time() + " in generation " + input.source().directory().generation() + ".", "laterRecords"));
             }
             if (topic.isTiered()
                     && !input.isFolder()
                     && topic.logs().stream().anyMatch(log -> log.getTiered().getObjectsCount() > 0)) {
-                notes.add(
-                        "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");
+                notes.add(Finding.note("source-needed", "", "Tiered records are copied in the background.", "Keep the source until 'jofka tier adopt' says that it is not needed."));
             }
         });
         return List.copyOf(topics);
@@ -142,10 +140,9 @@ final class TopicPlanner {
                                 () -> gone.add(name)));
         if (topics.isEmpty() && !gone.isEmpty()) {
             throw BackupContext.rejection("Topic " + gone.getFirst()
-                    + " was deleted after the backup. Restore it with --topic, which includes its groups and queues.");
+                    + " was deleted after the backup. Restore the topic, which includes its groups and queues.", "topics");
         }
-        gone.forEach(name -> notes.add(
-                "The offsets in topic " + name + " are not restored, because it was deleted after the backup."));
+        gone.forEach(name -> notes.add(Finding.note("offsets-not-restored", name, "The offsets in topic " + name + " are not restored, because it was deleted after the backup.")));
         return List.copyOf(topics);
     }
 
@@ -165,9 +162,8 @@ final class TopicPlanner {
                         "Topic " + saved.getTopic() + " was not tiered, so the store has no later records."));
         ManifestChoice.Choice newest =
                 ManifestChoice.of(input.source().directory().store(), pointer).join();
-        newest.damage().forEach(message -> damage.add(saved.getTopic() + "-" + saved.getPartition() + ": " + message));
-        notes.add(
-                "These are the records that were uploaded after the backup, without their new schemas. Transactions may be incomplete.");
+        newest.damage().forEach(message -> damage.add(SourceBackup.unreadable(saved, message)));
+        notes.add(Finding.note("later-records-only", "", "These are the records that were uploaded after the backup, without their new schemas. Transactions may be incomplete."));
         long start = Math.max(saved.getEndOffset(), newest.log().logStart());
         long end = Math.max(start, newest.log().remoteEnd());
         return saved.toBuilder()
@@ -202,7 +198,7 @@ final class TopicPlanner {
         if (target.action() == TopicPlan.Action.KEEP) {
             TopicImage topic = existing.orElseThrow();
             if (!isRepeated) {
-                notes.add("Topic " + name + " already has these records, and stays as it is.");
+                notes.add(Finding.note("topic-unchanged", name, "Topic " + name + " already has these records, and stays as it is."));
             }
             return new TopicPlan(
                     saved,
@@ -251,11 +247,11 @@ final class TopicPlanner {
         } else if (hasSameOrigin && isRepeated) {
             return target.apply(TopicPlan.Action.KEEP);
         }
-        String advice = " Delete it, or restore it under another name with --as or --prefix.";
+        String advice = " Delete it, or restore it under another name.";
         if (topic.partitions().size() != logs.size()) {
             throw BackupContext.rejection("Topic " + topic.name() + " exists with "
                     + BackupChooser.count(topic.partitions().size(), "partition") + "; the backup has " + logs.size()
-                    + "." + advice);
+                    + "." + advice, "newName", "prefix");
         }
         boolean lacksRecords = false;
         boolean isEmpty = true;
@@ -267,7 +263,7 @@ final class TopicPlanner {
             }
             if (existing.start() > log.getStartOffset() || !existing.isBeginningOf(input.source(), log)) {
                 throw BackupContext.rejection(
-                        "Topic " + topic.name() + " exists and has other records than the backup." + advice);
+                        "Topic " + topic.name() + " exists and has other records than the backup." + advice, "newName", "prefix");
             }
             lacksRecords |= existing.end() < log.getEndOffset();
             isEmpty &= existing.end() == 0;
@@ -293,7 +289,7 @@ final class TopicPlanner {
         int brokers =
                 (int) own.nodes().stream().filter(NodeImage::takesReplicas).count();
         if (request.spec().replicas() == null && before > brokers) {
-            notes.add("Topic " + name + " had " + before + " replicas; the brokers suffice for " + brokers + ".");
+            notes.add(Finding.note("fewer-replicas", name, "Topic " + name + " had " + before + " replicas; the brokers suffice for " + brokers + "."));
         }
         return Objects.requireNonNullElse(request.spec().replicas(), Math.clamp(before, 1, Math.max(1, brokers)));
     }

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.model.Finding;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -67,13 +68,13 @@ class RestoredAccessTest {
     void everyAttemptReportsTheDifferences() {
         var access = new RestoredAccess(lost, own, true, "User:admin");
         assertThat(
-                access.notes(true),
+                Finding.texts(access.notes(true), false),
                 contains(
                         startsWith("User admin stays"),
                         startsWith("User ann gets"),
                         containsString(BOB + "' is deleted")));
         assertThat(
-                access.notes(false),
+                Finding.texts(access.notes(false), false),
                 contains(
                         startsWith("User admin stays"), startsWith("User ann keeps"), containsString(BOB + "' stays")));
     }
