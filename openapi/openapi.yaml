@@ -4917,28 +4917,27 @@ components:
       example: {paused: true}
     Finding:
       type: object
-      description: Something that a comparison of two clusters has found
-      required: [severity, code, subject, message, remedy]
+      description: Something that a link, a backup or a restore has found
+      required: [severity, code, subject, message, remedy, suggestions]
       properties:
-        severity: {type: string, description: "error if it keeps something from being copied or promoted, otherwise note"}
+        severity: {type: string, description: "error if it keeps something from being copied, promoted, saved or restored, otherwise note"}
         code: {type: string, description: "The kind of finding, such as group-has-members"}
-        subject: {type: string, description: "The names of what it is about. Empty if it is about the whole link"}
+        subject: {type: string, description: "The names of what it is about. Empty if it is about the whole link or backup"}
         message: {type: string}
         remedy: {type: string, description: "What to do. Empty if there is nothing to do"}
+        suggestions: {type: array, items: {type: string}, description: "The members of a request that the remedy needs, each as name or name=value"}
     LinkInfo:
       type: object
       description: A link and the state of its topics
-      required: [spec, sourceClusterId, paused, topics, errors, notes]
+      required: [spec, sourceClusterId, paused, topics, finished, changes, findings]
       properties:
         spec: {$ref: '#/components/schemas/LinkSpec'}
         sourceClusterId: {type: string}
         paused: {type: boolean}
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
-        errors: {type: array, items: {type: string}, description: "What keeps the link from copying now"}
-        notes: {type: array, items: {type: string}, description: "What the link does not carry, or what will behave differently"}
         finished: {type: boolean, description: "Whether a promotion has left no copy, so that the link only watches its source"}
         changes: {type: array, items: {type: string}, description: "What its creation changes, or would change"}
-        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The errors and notes, with their codes"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "Errors keep the link from copying. Notes say what it does not carry, or what will behave differently"}
     LinkList:
       type: object
       description: The links of a cluster, by name
@@ -4969,13 +4968,11 @@ components:
     Promotion:
       type: object
       description: The result of a promotion
-      required: [topics, obstacles, notes]
+      required: [topics, changes, findings]
       properties:
         topics: {type: array, items: {$ref: '#/components/schemas/LinkedTopic'}}
-        obstacles: {type: array, items: {type: string}, description: "What a promotion would wait for. Only a dry run has any"}
-        notes: {type: array, items: {type: string}, description: "What does not move, or is lost"}
         changes: {type: array, items: {type: string}, description: "What it has changed, or would change"}
-        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The obstacles and notes, with their codes"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "Errors, which only a dry run has, say what a promotion would wait for. Notes say what does not move, or is lost"}
     LinkReset:
       type: object
       description: Which copies are deleted and copied again
@@ -4986,7 +4983,7 @@ components:
     BackupInfo:
       type: object
       description: One backup in an object store
-      required: [generation, createdAt, scheduled, state, topics, bytes, addedBytes, damage, notes]
+      required: [generation, createdAt, scheduled, state, topics, bytes, addedBytes, damage, notes, findings]
       properties:
         generation: {type: string, description: "The folder of its cluster"}
         createdAt: {type: string, format: date-time, description: "It has everything that was acknowledged before this time"}
@@ -4997,6 +4994,7 @@ components:
         addedBytes: {type: integer, format: int64, description: "Size of the records that it had to upload"}
         damage: {type: array, items: {type: string}, description: "What is missing or damaged"}
         notes: {type: array, items: {type: string}, description: "What it leaves out"}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The damage as errors, and the notes, with their codes"}
         cluster: {type: string, description: "The id of its cluster"}
         records: {type: integer, format: int64, description: "In tiered objects, markers and aborted records count too"}
     BackupList:
@@ -5032,6 +5030,7 @@ components:
         quotas: {type: integer, format: int32}
         damage: {type: array, items: {type: string}, description: What it lacks}
         notes: {type: array, items: {type: string}, description: What it leaves out on purpose}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The damage as errors, and the notes, with their codes"}
     BackupTopic:
       type: object
       description: A topic in a backup, with its own configurations and its partitions in order
@@ -5135,7 +5134,7 @@ components:
         ancestors: {type: array, items: {type: string}, description: "The generations from which it was restored, directly or not"}
     RestoreReport:
       type: object
-      required: [generation, metadataSavedAt, users, groups, partitions, damage, notes]
+      required: [generation, metadataSavedAt, users, groups, partitions, damage, notes, findings]
       properties:
         generation: {type: string}
         metadataSavedAt: {type: string, format: date-time, description: "Later changes of topics, settings, rights and schemas are lost"}
@@ -5145,6 +5144,7 @@ components:
         partitions: {type: array, items: {$ref: '#/components/schemas/RestoredPartition'}}
         damage: {type: array, items: {type: string}, description: What is missing or damaged in the store}
         notes: {type: array, items: {type: string}, description: What else differs from the lost cluster}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: "The damage as errors, and the notes, with their codes"}
         content: {$ref: '#/components/schemas/BackupContent'}
     RestoredPartition:
       type: object

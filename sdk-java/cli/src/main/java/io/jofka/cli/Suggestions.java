@@ -1,5 +1,7 @@
 package io.jofka.cli;
 
+import java.util.Comparator;
+import io.jofka.api.model.Finding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,13 +13,20 @@ import picocli.CommandLine.Model.CommandSpec;
 record Suggestions(CommandSpec command) {
     /** The options whose names do not follow from those of their parameters. */
     private static final Map<String, String> OTHER_NAMES =
-            Map.of("encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message", "topics", "--topic");
+            Map.of("encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message", "topics", "--topic", "configs", "--config", "newName", "--as", "withoutGroups", "--no-groups", "withoutSchemas", "--no-schemas", "withoutAccess", "--no-access");
 
     /** A sentence with a space before it, or nothing if the command has no option for any of them. */
     String sentence(List<String> suggestions) {
         List<String> options =
                 suggestions.stream().flatMap(each -> option(each).stream()).toList();
         return options.isEmpty() ? "" : " Use " + String.join(" or ", options) + ".";
+    }
+
+    /** The findings with the options for their remedies, errors first. */
+    Stream<String> lines(List<Finding> findings, String errorPrefix, String notePrefix) {
+        return findings.stream()
+                .sorted(Comparator.comparing(Finding::blocks).reversed())
+                .map(one -> (one.blocks() ? errorPrefix : notePrefix) + one.text() + sentence(one.suggestions()));
     }
 
     /** For {@code dateOrder=dmy}, this is {@code --date-order dmy}, and for {@code quotes=false} {@code --no-quotes}. */
