@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class SchemaCopy {
     public static final String UNSUPPORTED = "schema-unsupported";
     private static final String REMEDY =
-            "A version that only this cluster has can be removed with 'jofka schema delete SUBJECT --version N', and then the same with --permanent."
+            "A version that only this cluster has can be removed: delete it, and then delete it permanently."
                     + " Records with its id then cannot be decoded, so first import it under another subject with that id.";
     private static final Map<String, String> DEFAULTS = Map.of(
             "compatibility", "BACKWARD", "compatibilityPolicy", "STRICT", "normalize", "false", "mode", "READWRITE");
