@@ -35,7 +35,7 @@ class OperationListTest {
         for (Document.Operation operation : Document.load().operations()) {
             var node = operation.node();
             String tag = node.path("tags").path(0).asText();
-            if (!TAGS_WITH_OWN_PAGE.contains(tag) ) {
+            if (!TAGS_WITH_OWN_PAGE.contains(tag)) {
                 rowsByTag
                         .computeIfAbsent(tag, _ -> new StringBuilder())
                         .append("| `%s %s` | %s%s | %s |\n"

@@ -115,7 +115,9 @@ class EarlierFeaturesIT {
     @Test
     void aBackupWithSchemasIsRestored() throws IOException {
         try (TestNode node = start("features-0.1.zip", "new", "empty")) {
-            new EmbeddedCli(node.rest(), folder).run("restore DIR/backup --resume-queues").ok();
+            new EmbeddedCli(node.rest(), folder)
+                    .run("restore DIR/backup --resume-queues")
+                    .ok();
             assertHistory(node);
             assertOrders(node);
         }

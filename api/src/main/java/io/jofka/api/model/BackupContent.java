@@ -25,7 +25,8 @@ public record BackupContent(
         @Nullable Integer acls,
         @Nullable Integer quotas,
         @Nullable List<String> damage,
-        @Nullable List<String> notes, @Nullable List<Finding> findings) {
+        @Nullable List<String> notes,
+        @Nullable List<Finding> findings) {
     /** The format that this version writes. */
     public static final int FORMAT = 7;
 }

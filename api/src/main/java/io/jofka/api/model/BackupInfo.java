@@ -27,7 +27,8 @@ public record BackupInfo(
         long bytes,
         long addedBytes,
         List<String> damage,
-        List<String> notes, List<Finding> findings,
+        List<String> notes,
+        List<Finding> findings,
         @Nullable String cluster,
         @Nullable Long records) {
     /** Without the cluster and the number of records. */

@@ -14,7 +14,9 @@ public record LinkInfo(
         String sourceClusterId,
         boolean paused,
         List<LinkedTopic> topics,
-        boolean finished, List<String> changes, List<Finding> findings) {
+        boolean finished,
+        List<String> changes,
+        List<Finding> findings) {
     /** Without changes and findings. */
     public LinkInfo(
             LinkSpec spec,

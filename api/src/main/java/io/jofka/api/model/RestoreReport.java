@@ -18,7 +18,9 @@ public record RestoreReport(
         int groups,
         List<RestoredPartition> partitions,
         List<String> damage,
-        List<String> notes, List<Finding> findings, BackupContent content) {
+        List<String> notes,
+        List<Finding> findings,
+        BackupContent content) {
     /** Without the content. */
     public RestoreReport(
             String generation,

@@ -2,6 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.node.boot.ShutdownSequence.Component;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.BackupSettings;
 import io.jofka.node.tier.TierSettings;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -27,7 +28,8 @@ final class NodeFactory {
                 data,
                 settings.changed().isEmpty() ? "none" : String.join(", ", settings.changed()));
         // jofka-test keeps the properties that an embedded node sets from its host
-        TierSettings.systemProperties(settings, System.getProperties()).forEach(System::setProperty);
+        TierSettings.systemProperties(settings, BackupSettings.URLS, System.getProperties())
+                .forEach(System::setProperty);
         DataDirectory.create(data);
         NodeCore core = assemble(settings, addresses, host);
         DataDirectory.protect(data);

@@ -4,7 +4,7 @@ import io.jofka.node.balance.BalanceConfig;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.tier.TierSettings;
+import io.jofka.node.tier.BackupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class StartChecks {
         RequiredSecurity.onDisk(settings).check(settings);
         List<String> warnings = new ArrayList<>(settings.warnings());
         var _ = BalanceConfig.of(settings);
-        warnings.addAll(TierSettings.warnings(settings));
+        warnings.addAll(BackupSettings.warnings(settings));
         boolean allowsAnonymous = settings.flag(AccessSettings.ALLOW_ANONYMOUS);
         addresses
                 .exposed(settings.text("server.address"))

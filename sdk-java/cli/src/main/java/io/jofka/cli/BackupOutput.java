@@ -136,7 +136,9 @@ record BackupOutput(Main main) {
         report.findings().stream()
                 .filter(one -> one.code().equals("webhook-not-restored"))
                 .forEach(one -> out.printMessage("jofka queue push " + quoted(one.subject()) + " URL "
-                        + one.suggestions().stream().map(BackupOutput::pushOption).collect(Collectors.joining(" "))));
+                        + one.suggestions().stream()
+                                .map(BackupOutput::pushOption)
+                                .collect(Collectors.joining(" "))));
     }
 
     private static String pushOption(String suggestion) {

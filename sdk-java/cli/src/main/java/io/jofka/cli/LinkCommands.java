@@ -1,10 +1,10 @@
 package io.jofka.cli;
 
-import io.jofka.api.model.Finding;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.Units;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkPatch;
 import io.jofka.api.model.LinkSpec;

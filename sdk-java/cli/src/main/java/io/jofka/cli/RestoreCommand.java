@@ -41,11 +41,14 @@ final class RestoreCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FOLDER|URL",
             arity = "0..1",
-            description =
-                    "Short for --source. A URL without options that say what to restore means --cluster.")
+            description = "Short for --source. A URL without options that say what to restore means --cluster.")
     private @Nullable String shorthand;
 
-    @Option(names = "--source", paramLabel = "FOLDER|URL", description = BackupCommand.STORE + " Unless other options say what to restore, a FOLDER means all its topics.")
+    @Option(
+            names = "--source",
+            paramLabel = "FOLDER|URL",
+            description =
+                    BackupCommand.STORE + " Unless other options say what to restore, a FOLDER means all its topics.")
     private @Nullable String source;
 
     @Option(

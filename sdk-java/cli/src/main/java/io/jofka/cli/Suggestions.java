@@ -1,7 +1,7 @@
 package io.jofka.cli;
 
-import java.util.Comparator;
 import io.jofka.api.model.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +12,25 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Names the options of a command for the parameters that a node suggests. */
 record Suggestions(CommandSpec command) {
     /** The options whose names do not follow from those of their parameters. */
-    private static final Map<String, String> OTHER_NAMES =
-            Map.of("encode", "--raw", "valueSchemaId", "--schema-id", "valueMessage", "--message", "topics", "--topic", "configs", "--config", "newName", "--as", "withoutGroups", "--no-groups", "withoutSchemas", "--no-schemas", "withoutAccess", "--no-access");
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "encode",
+            "--raw",
+            "valueSchemaId",
+            "--schema-id",
+            "valueMessage",
+            "--message",
+            "topics",
+            "--topic",
+            "configs",
+            "--config",
+            "newName",
+            "--as",
+            "withoutGroups",
+            "--no-groups",
+            "withoutSchemas",
+            "--no-schemas",
+            "withoutAccess",
+            "--no-access");
 
     /** A sentence with a space before it, or nothing if the command has no option for any of them. */
     String sentence(List<String> suggestions) {

@@ -51,7 +51,9 @@ final class TierCommands {
         }
     }
 
-    @Command(description = "Check that a restored cluster has copied all tiered records from the source of its restore. Changes nothing.")
+    @Command(
+            description =
+                    "Check that a restored cluster has copied all tiered records from the source of its restore. Changes nothing.")
     void adopt() {
         main.admin().tier().adopt();
         main.out().printMessage("This cluster no longer needs the source of its restore.");

@@ -1,6 +1,5 @@
 package io.jofka.tests.cli;
 
-import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
@@ -8,6 +7,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
@@ -354,13 +354,16 @@ class BackupIT {
                     shell.run("jofka restore saved").orFail(),
                     allOf(
                             containsString("Topics keep the old default retention.ms=-1"),
-                            containsString("1 user, 1 ACL and 1 quota. They are restored only on request. Use --access.")));
+                            containsString(
+                                    "1 user, 1 ACL and 1 quota. They are restored only on request. Use --access.")));
             assertThat(
                     configs(fresh, "scans").toString(),
                     is("{\"max.message.bytes\":\"5000000\",\"retention.ms\":\"-1\"}"));
             assertThat(records(fresh, "scans", 1), contains(startsWith("0@1 ")));
             shell.run("jofka restore --source saved --access").orFail();
-            fresh.api().post("/session", "{\"user\":\"ann\",\"password\":\"ann-secret\"}").orFail();
+            fresh.api()
+                    .post("/session", "{\"user\":\"ann\",\"password\":\"ann-secret\"}")
+                    .orFail();
             for (String path : List.of("/users/ann", "/acls", "/quotas")) {
                 assertThat(fresh.api().get(path).json(), is(old.api().get(path).json()));
             }
@@ -425,7 +428,8 @@ class BackupIT {
         source.api().createTopic("far", 1, Map.of());
         long gap = 20L << 28;
         new Shell(source, scratch)
-                .run("jofka backup near --topic far && jofka topic delete far && jofka restore near --offset-gap " + gap)
+                .run("jofka backup near --topic far && jofka topic delete far && jofka restore near --offset-gap "
+                        + gap)
                 .orFail();
         source.api()
                 .post("/topics/far/records", "{\"records\":[{\"value\":1}]}")

@@ -1,11 +1,11 @@
 package io.jofka.tests.cli;
 
-import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.SharedCluster;

@@ -93,7 +93,6 @@ final class Examples {
         send("finishUpgrade", "", "");
         send("createRaftSnapshot", "", "");
         send("setBalanceMode", "", "{'mode':'propose'}");
-        
     }
 
     private void records() {

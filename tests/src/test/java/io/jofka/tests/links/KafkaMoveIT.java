@@ -292,7 +292,16 @@ class KafkaMoveIT {
     }
 
     private static String errors(LinkedNode jofka) {
-        return jofka.node.api().get("/links/old").orFail().json().required("findings").valueStream().filter(one -> one.path("severity").asText().equals("error")).toList().toString();
+        return jofka.node
+                .api()
+                .get("/links/old")
+                .orFail()
+                .json()
+                .required("findings")
+                .valueStream()
+                .filter(one -> one.path("severity").asText().equals("error"))
+                .toList()
+                .toString();
     }
 
     private static List<String> values(Site site, String topic) {

@@ -255,7 +255,8 @@ class JobsIT {
         queue.put("/schedules/tick", "{'cron':'* * * * * *','missed':'latest','value':{'task':'digest','to':null}}")
                 .orFail();
         assertThat(queue.receive(1).getFirst().at("/value/task").asText(), is("digest"));
-        List.of(backup, "queue delete " + name, "topic delete " + name, "restore --resume-queues " + source).forEach(JobsIT::cli);
+        List.of(backup, "queue delete " + name, "topic delete " + name, "restore --resume-queues " + source)
+                .forEach(JobsIT::cli);
         Await.until(
                 TestQueue.DEADLINE,
                 "it fires again",
@@ -376,7 +377,8 @@ class JobsIT {
                         backup,
                         "queue delete " + name,
                         "topic delete " + name,
-                        "restore --resume-queues " + source, "queue reset " + name + " --to earliest")
+                        "restore --resume-queues " + source,
+                        "queue reset " + name + " --to earliest")
                 .forEach(JobsIT::cli);
         assertThat(List.of(queue.job(0), queue.job(1)), contains("delayed 0", "cancelled 0"));
         assertThat(

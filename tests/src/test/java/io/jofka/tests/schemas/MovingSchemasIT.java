@@ -313,8 +313,7 @@ class MovingSchemasIT {
             EmbeddedCli cli = new EmbeddedCli(node.rest(), old.folder());
             cli.run("acl allow ann all topic orders" + ann.replace("ann", "admin"))
                     .ok();
-            assertThat(
-                    cli.run("restore DIR/all --topic orders" + ann).failed(1), containsString("no right"));
+            assertThat(cli.run("restore DIR/all --topic orders" + ann).failed(1), containsString("no right"));
             cli.run("restore DIR/all" + ann.replace("ann", "admin")).ok();
             assertThat(cli.run("consume orders -e" + ann).ok(), endsWith(VALUE));
             assertThat(

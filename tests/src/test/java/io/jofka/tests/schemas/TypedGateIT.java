@@ -242,7 +242,8 @@ class TypedGateIT {
                 .json()
                 .required("producerId")
                 .asLong();
-        BiFunction<Integer, byte[], Rest.Answer> send = (sequence, value) -> topic.postBatch("",  new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, sequence), value, 1);
+        BiFunction<Integer, byte[], Rest.Answer> send = (sequence, value) -> topic.postBatch(
+                "", new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, sequence), value, 1);
         send.apply(0, hex("31")).orFail();
         topic.configure("schema.value", "full");
         send.apply(1, framed(id, "02")).orFail();

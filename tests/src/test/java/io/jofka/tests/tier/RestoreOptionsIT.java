@@ -235,7 +235,9 @@ class RestoreOptionsIT {
     private static void aDeletedTopicComesBackWithItsReaders() {
         assertThat(restore("--topic orders").failed(1), containsString("has other records than the backup"));
         run("topic delete orders");
-        assertThat(restore("--group audit").failed(1), containsString("Restore the topic, which includes its groups and queues. Use --topic."));
+        assertThat(
+                restore("--group audit").failed(1),
+                containsString("Restore the topic, which includes its groups and queues. Use --topic."));
         // as a client that still runs would
         run("topic create orders");
 

@@ -470,7 +470,7 @@ class StoreBackupIT {
                             .path("lagRecords")
                             .asLong(),
                     is(1L));
-            
+
             post(restored, "/topics/orders/partitions/0/truncate", "{'beforeOffset':1000000001}");
             assertThat(cli(restored, "consume orders --group g --from latest --end --format value"), is("new\n"));
             assertThat(

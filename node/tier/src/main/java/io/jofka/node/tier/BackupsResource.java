@@ -1,8 +1,5 @@
 package io.jofka.node.tier;
 
-import java.util.function.Function;
-import java.util.Optional;
-
 import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
@@ -38,8 +35,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +55,10 @@ public final class BackupsResource {
     private final Transfers transfers;
 
     @Inject
-    BackupsResource(
-            Platform platform,
-            
-            Backups backups,
-            BackupCatalog catalog,
-            Restores restores,
-            Transfers transfers) {
+    BackupsResource(Platform platform, Backups backups, BackupCatalog catalog, Restores restores, Transfers transfers) {
+
         this.audit = new ChangeAudit(platform.security().audit());
-        
+
         this.backups = backups;
         this.catalog = catalog;
         this.restores = restores;
@@ -175,7 +169,8 @@ public final class BackupsResource {
         } catch (CompletionException e) {
             throw new ProblemException(
                     Fault.REMOTE_UNAVAILABLE,
-                    "The store failed, and the request can be repeated: " + Throwables.getRootCause(e).getMessage() + ".");
+                    "The store failed, and the request can be repeated: "
+                            + Throwables.getRootCause(e).getMessage() + ".");
         }
     }
 }

@@ -4,7 +4,6 @@ import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
-import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.store.LeasedStore;
 import java.io.IOException;
 import java.util.Map;
@@ -16,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
 /** Repeats the work on the store that the online broker with the lowest id does for the cluster. Thread-safe. */
-final class StoreJobs implements AutoCloseable {
+public final class StoreJobs implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(StoreJobs.class.getName());
     private static final long TICK_MS = 500;
     private static final long MAX_RETRY_MS = 60_000;
@@ -36,15 +35,18 @@ final class StoreJobs implements AutoCloseable {
         this.failures = failures;
     }
 
-    /** Why the cluster makes no backups, although its topics may work. */
+    /** The jobs on another store, whose failures are counted together with these. */
+    public StoreJobs on(LeasedStore other) {
+        return new StoreJobs(platform, other, failures);
+    }
+
+    /** Why a job keeps failing. */
     Optional<String> problem() {
-        return SavedImages.isHalfRestored(platform.images().current())
-                ? Optional.of("The restore is unfinished, so no backups are made. If it was interrupted, repeat it")
-                : storeProblems.values().stream().findFirst();
+        return storeProblems.values().stream().findFirst();
     }
 
     /** @param needs what the job needs of the store */
-    void repeat(String name, Predicate<LeasedStore> needs, Runnable job) {
+    public void repeat(String name, Predicate<LeasedStore> needs, Runnable job) {
         Thread.ofVirtual().name("jofka-tier-" + name).start(() -> {
             int failed = 0;
             while (isOpenAfter(Math.min(MAX_RETRY_MS, TICK_MS * (1 + (long) failed * failed)))) {

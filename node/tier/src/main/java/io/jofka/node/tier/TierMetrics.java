@@ -2,12 +2,11 @@ package io.jofka.node.tier;
 
 import io.jofka.node.common.Meters;
 import io.jofka.node.server.Platform;
-import io.jofka.node.tier.backup.Backups;
-import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.upload.Uploader;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
@@ -15,13 +14,13 @@ import java.util.function.Supplier;
 final class TierMetrics {
     private TierMetrics() {}
 
-    static void register(Platform platform, LeasedStore store, StoreJobs jobs, Uploader uploader, long intervalMs) {
+    static void register(Platform platform, Supplier<Optional<String>> problem, Uploader uploader, long intervalMs) {
         MeterRegistry metrics = platform.node().metrics();
         gauge(
                 metrics,
                 "store.failing",
                 "1 while this node cannot use the object store or store backups, or a restore is unfinished",
-                () -> store.problem().or(jobs::problem).isPresent() ? 1 : 0);
+                () -> problem.get().isPresent() ? 1 : 0);
         Supplier<Uploader.Status> status = uploader::status;
         gauge(
                 metrics,
@@ -51,15 +50,6 @@ final class TierMetrics {
         FunctionCounter.builder("jofka.tier.upload.errors", uploader, of ->
                         (double) of.status().errors())
                 .description("Uploads, commits and deletions that failed")
-                .register(metrics);
-    }
-
-    static void register(MeterRegistry metrics, Backups backups) {
-        Gauge.builder("jofka.backup.age.seconds", () -> backups.ageMs() / 1000.0)
-                .description("Age of the last complete backup in the store; without one, the uptime of the node")
-                .register(metrics);
-        Gauge.builder("jofka.backup.interval.seconds", () -> backups.intervalMs() / 1000.0)
-                .description("Time between scheduled backups; 0 without them")
                 .register(metrics);
     }
 

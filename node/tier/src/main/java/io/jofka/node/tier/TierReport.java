@@ -9,7 +9,6 @@ import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.Platform;
-import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.StoreReport;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.upload.Uploader;
@@ -19,16 +18,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Collects the state of tiered storage from the metadata, the store and all nodes. */
-record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jobs, Uploader uploader) {
+record TierReport(
+        Platform platform,
+        String url,
+        LeasedStore store,
+        StoreJobs jobs,
+        Uploader uploader,
+        Supplier<StoreSharing> sharing) {
     static final Network.Call CALL = new Network.Call("TIER_STATUS", Network.Lane.CONTROL);
     private static final int WAIT_MS = 3_000;
     private static final int MAX_PREFIXES = 1_000;
 
+    Optional<String> storeProblem() {
+        return store.problem().or(sharing.get().problem()).or(jobs::problem);
+    }
+
     StoreReport localReport() {
-        Optional<String> problem = store.problem().or(jobs::problem).or(uploader.status()::problem);
+        Optional<String> problem = storeProblem().or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
                 .setState(url.isEmpty() ? "unconfigured" : state)
@@ -68,8 +78,7 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
                         report.getState(),
                         report.hasProblem() ? report.getProblem() : null,
                         report.getPendingBytes()))
-                .exceptionally(
-                        _ -> new TierNode(node, "unknown", "The node does not answer, or runs an earlier version", 0));
+                .exceptionally(_ -> new TierNode(node, "unknown", "The node does not answer", 0));
     }
 
     private Optional<List<String>> unknownPrefixes(ClusterImage before, String generation) {
@@ -82,10 +91,7 @@ record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jo
                             generation + "/chunks/",
                             generation + "/damaged/"));
                     for (ClusterImage image : List.of(before, platform.images().current())) {
-                        SavedImages.lineage(image)
-                                .getAncestorsMap()
-                                .keySet()
-                                .forEach(ancestor -> known.add(ancestor + "/"));
+                        sharing.get().generations().apply(image).forEach(ancestor -> known.add(ancestor + "/"));
                         known.addAll(TierTables.keys(image, TierTables.RETIRED));
                         image.topics()
                                 .forEach(topic ->

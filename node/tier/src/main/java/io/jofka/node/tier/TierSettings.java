@@ -3,7 +3,6 @@ package io.jofka.node.tier;
 import io.jofka.api.TextFiles;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.store.BlockingStore;
 import io.jofka.node.tier.store.Bucket;
 import io.jofka.node.tier.store.DirectoryStore;
@@ -17,7 +16,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 
 /**
@@ -44,13 +41,13 @@ public record TierSettings(
         long uploadRate,
         long deleteDelayMs) {
     public static final String URL = "jofka.tier.url";
-    private static final String ENDPOINT = "jofka.tier.endpoint";
+    public static final String ENDPOINT = "jofka.tier.endpoint";
     private static final String CA = "jofka.tier.ca";
-    private static final String REGION = "jofka.tier.region";
-    private static final String CREDENTIALS = "jofka.tier.credentials";
-    private static final String ACCESS_KEY = "jofka.tier.access-key";
-    private static final String SECRET_KEY = "jofka.tier.secret-key";
-    private static final String SESSION_TOKEN = "jofka.tier.session-token";
+    public static final String REGION = "jofka.tier.region";
+    public static final String CREDENTIALS = "jofka.tier.credentials";
+    public static final String ACCESS_KEY = "jofka.tier.access-key";
+    public static final String SECRET_KEY = "jofka.tier.secret-key";
+    public static final String SESSION_TOKEN = "jofka.tier.session-token";
     private static final String PATH_STYLE = "jofka.tier.path-style";
     private static final String PROXY = "jofka.tier.proxy";
     private static final String ENCRYPTION = "jofka.tier.encryption";
@@ -61,14 +58,7 @@ public record TierSettings(
     private static final String CACHE = "jofka.tier.cache";
     private static final String UPLOAD_RATE = "jofka.tier.upload-rate";
     private static final String DELETE_DELAY = "jofka.tier.delete-delay";
-    private static final String BACKUP_INTERVAL = "jofka.backup.interval";
-    private static final String BACKUP_KEEP = "jofka.backup.keep";
-    private static final String BACKUP_EXCLUDE = "jofka.backup.exclude";
-    private static final String TIER = "jofka.tier.";
-    static final String BACKUP = "jofka.backup.";
-    static final String RESTORE = "jofka.restore.";
-    static final String BACKUP_URL = BACKUP + "url";
-    static final String RESTORE_URL = RESTORE + "url";
+
     private static final List<String> BUCKET_KEYS = List.of(
             ENDPOINT,
             CA,
@@ -83,10 +73,6 @@ public record TierSettings(
             KMS_KEY,
             STORAGE_CLASS);
 
-    /** Those that the stores of backups and of restores can set for themselves. */
-    private static final List<String> OWN_KEYS = List.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY);
-
-    private static final long MIN_BACKUP_INTERVAL_MS = 1_000;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
     static final List<Setting> ALL = List.of(
@@ -142,39 +128,7 @@ public record TierSettings(
                     "5m",
                     1,
                     30 * Setting.DAY_MS,
-                    "How long an object stays in the store after it is no longer needed, so that running reads can finish."),
-            Setting.text(
-                    BACKUP_URL,
-                    "",
-                    "The store for backups, the same on all nodes: `s3://bucket/prefix` or `file:/path`. Without it, they go to `jofka.tier.url`. Its other settings default to those of `jofka.tier`."),
-            Setting.text(keyOf(BACKUP, ENDPOINT), "", "URL of the server of that store."),
-            Setting.text(keyOf(BACKUP, REGION), "", "Region of that store."),
-            Setting.secret(keyOf(BACKUP, ACCESS_KEY), "Access key for that store."),
-            Setting.secret(keyOf(BACKUP, SECRET_KEY), "Secret key for that store."),
-            Setting.duration(
-                    BACKUP_INTERVAL,
-                    "5m",
-                    0,
-                    365 * Setting.DAY_MS,
-                    "Pause between backups to the store; 0 turns them off. Unless it is set, it is at most `jofka.tier.delete-delay`."),
-            Setting.duration(
-                    BACKUP_KEEP,
-                    "7d",
-                    1,
-                    3650 * Setting.DAY_MS,
-                    "How long every backup stays in the store, with the tiered objects that they name."),
-            Setting.text(
-                    BACKUP_EXCLUDE,
-                    "",
-                    "Topics whose records are left out of backups to the store, separated by commas; `*` stands for any text."),
-            Setting.text(
-                    RESTORE_URL,
-                    "",
-                    "A further store from which to restore; it is only read. Its other settings default to those of `jofka.tier`."),
-            Setting.text(keyOf(RESTORE, ENDPOINT), "", "URL of the server of that store."),
-            Setting.text(keyOf(RESTORE, REGION), "", "Region of that store."),
-            Setting.secret(keyOf(RESTORE, ACCESS_KEY), "Access key for that store."),
-            Setting.secret(keyOf(RESTORE, SECRET_KEY), "Secret key for that store."));
+                    "How long an object stays in the store after it is no longer needed, so that running reads can finish."));
 
     /** @throws Settings.BadSettings if they do not describe a store */
     public static TierSettings of(Settings settings) {
@@ -187,62 +141,10 @@ public record TierSettings(
                 settings.number(DELETE_DELAY));
     }
 
-    Backups.Schedule schedule(Settings settings) {
-        long given = settings.number(BACKUP_INTERVAL);
-        boolean isSet = settings.isSet(BACKUP_INTERVAL);
-        return new Backups.Schedule(
-                url.isEmpty() && !hasBackupStore(settings)
-                        ? 0
-                        : isSet ? given : Math.clamp(deleteDelayMs, MIN_BACKUP_INTERVAL_MS, given),
-                isSet,
-                settings.number(BACKUP_KEEP),
-                Stream.of(settings.text(BACKUP_EXCLUDE).split(",", -1))
-                        .map(String::strip)
-                        .toList());
-    }
-
-    /** Whether the backups go to another store than tiered records. */
-    boolean hasBackupStore(Settings settings) {
-        return !settings.text(BACKUP_URL).isEmpty()
-                && Stream.of(URL, ENDPOINT)
-                        .anyMatch(key -> settings.isSet(keyOf(BACKUP, key))
-                                && !settings.text(keyOf(BACKUP, key)).equals(settings.text(key)));
-    }
-
-    private static String keyOf(String prefix, String tierKey) {
-        return tierKey.replace(TIER, prefix);
-    }
-
-    /** @param prefix of the settings that replace those of tiering */
-    static Supplier<BlockingStore> storeOf(Settings settings, String prefix) {
-        Map<String, String> replaced = new HashMap<>();
-        // a drill reads the bucket of backups, with the keys that the node has for it
-        Stream.of(BACKUP, prefix)
-                .forEach(from -> OWN_KEYS.stream()
-                        .filter(key -> settings.isSet(keyOf(from, key)))
-                        .forEach(key -> replaced.put(key, settings.text(keyOf(from, key)))));
-        if (replaced.containsKey(ACCESS_KEY)) {
-            replaced.putAll(Map.of(CREDENTIALS, "keys", SESSION_TOKEN, ""));
-        }
-        UnaryOperator<String> settingNames =
-                text -> text.replaceAll("jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", prefix + "$1");
-        try {
-            return store(settings.withOverrides(replaced), settingNames);
-        } catch (Settings.BadSettings e) {
-            throw new Settings.BadSettings(e.faults().stream().map(settingNames).toList());
-        }
-    }
-
     /** Validates the settings, and names those without effect. */
     public static List<String> warnings(Settings settings) {
         TierSettings tier = of(settings);
-        List<String> others = Stream.of(BACKUP, RESTORE)
-                .filter(prefix -> !settings.text(keyOf(prefix, URL)).isEmpty())
-                .toList();
-        others.forEach(prefix -> storeOf(settings, prefix));
-        if (!others.isEmpty()) {
-            return List.of();
-        } else if (tier.isDirectory()) {
+        if (tier.isDirectory()) {
             return BUCKET_KEYS.stream()
                     .filter(settings::isSet)
                     .map(key -> key + " has no effect with a folder in " + URL)
@@ -250,15 +152,18 @@ public record TierSettings(
         }
         return ALL.stream()
                 .map(Setting::key)
-                .filter(key -> tier.url().isEmpty() && !key.endsWith(".url") && settings.isSet(key))
-                .map(key -> key + " has no effect without " + (key.startsWith(BACKUP) ? BACKUP_URL : URL))
+                .filter(key -> tier.url().isEmpty() && !key.equals(URL) && settings.isSet(key))
+                .map(key -> key + " has no effect without " + URL)
                 .toList();
     }
 
-    /** The system properties that the store needs before the node is assembled. */
-    public static Map<String, String> systemProperties(Settings settings, Properties current) {
-        return Stream.of(URL, BACKUP_URL, RESTORE_URL)
-                        .anyMatch(key -> settings.text(key).startsWith("s3:"))
+    /**
+     * The system properties that the stores need before the node is assembled.
+     *
+     * @param urlKeys the settings that name stores
+     */
+    public static Map<String, String> systemProperties(Settings settings, List<String> urlKeys, Properties current) {
+        return urlKeys.stream().anyMatch(key -> settings.text(key).startsWith("s3:"))
                 ? S3Store.systemProperties(!settings.text(CREDENTIALS).equals("aws"), current)
                 : Map.of();
     }
@@ -267,7 +172,8 @@ public record TierSettings(
         return url.startsWith("file:");
     }
 
-    private static Supplier<BlockingStore> store(Settings settings, UnaryOperator<String> settingNames) {
+    /** @param settingNames gives the settings in messages the names that the user knows */
+    public static Supplier<BlockingStore> store(Settings settings, UnaryOperator<String> settingNames) {
         String url = settings.text(URL);
         if (url.isEmpty()) {
             return () -> {

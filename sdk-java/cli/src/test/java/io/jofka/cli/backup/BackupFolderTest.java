@@ -34,7 +34,8 @@ class BackupFolderTest {
             0,
             0,
             List.of(),
-            List.of(), null);
+            List.of(),
+            null);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

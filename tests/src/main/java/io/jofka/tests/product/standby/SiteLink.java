@@ -279,7 +279,8 @@ public final class SiteLink {
     private Optional<String> ofRights(JsonNode status) {
         return comparison
                 .ofRights()
-                .filter(_ -> !(mayHoldBack() && findings(status, "note").toString().contains("User:" + Site.USER)));
+                .filter(_ ->
+                        !(mayHoldBack() && findings(status, "note").toString().contains("User:" + Site.USER)));
     }
 
     /** Deletes a subject that an error names, so that it is copied again. */
@@ -305,7 +306,10 @@ public final class SiteLink {
     }
 
     private static List<JsonNode> findings(JsonNode status, String severity) {
-        return status.required("findings").valueStream().filter(one -> one.path("severity").asText().equals(severity)).toList();
+        return status.required("findings")
+                .valueStream()
+                .filter(one -> one.path("severity").asText().equals(severity))
+                .toList();
     }
 
     private static boolean names(List<JsonNode> findings, String subject) {

@@ -189,7 +189,6 @@ record LinkViews(LinkContext context, LinkRow link) {
                 link.getSourceClusterId(),
                 link.getPaused(),
                 List.copyOf(topics),
-                
                 link.getIsFinished(),
                 report.firstChanges(),
                 report.findings().stream().distinct().toList());

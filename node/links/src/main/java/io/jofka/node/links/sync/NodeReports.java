@@ -54,7 +54,8 @@ public record NodeReports(SortedMap<Integer, Optional<NodeReport>> byNode) {
             report.getErrorsList().forEach(error -> all.add("copy-failed", "", prefix + error));
             for (FindingRow row : report.getFindingsList()) {
                 String message = (row.getSeverity().equals("error") ? prefix : "") + row.getMessage();
-                var finding = new Finding(row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy(), List.of());
+                var finding = new Finding(
+                        row.getSeverity(), row.getCode(), row.getSubject(), message, row.getRemedy(), List.of());
                 all.findings().add(finding);
             }
         });

@@ -128,7 +128,9 @@ public final class Promoter {
             Function<SourceAdmin, Promotion> attempts =
                     source -> context.poll(deadlineMs - context.wallMs(), () -> attempt.apply(source), isDone);
             Promotion last = context.sources().ask(link, attempts);
-            LinkTable.check(isDone.test(last), "Nothing was promoted. " + String.join(" ", Finding.texts(last.findings(), true)));
+            LinkTable.check(
+                    isDone.test(last),
+                    "Nothing was promoted. " + String.join(" ", Finding.texts(last.findings(), true)));
             return last;
         } finally {
             context.table().change((image, rows) -> {
@@ -354,6 +356,6 @@ public final class Promoter {
         var topics = Maps.filterKeys(views.storedTopics(Map.of()), Set.copyOf(names)::contains)
                 .values();
         List<Finding> findings = report.findings().stream().distinct().toList();
-        return new Promotion(List.copyOf(topics),  report.firstChanges(), findings);
+        return new Promotion(List.copyOf(topics), report.firstChanges(), findings);
     }
 }

@@ -62,7 +62,7 @@ public record ScheduledRecords(Platform platform, LongAdder produced) {
                 .permits(AclOperation.WRITE, ResourceType.TOPIC, topic.name())) {
             return result.setProblem(schedule.getPrincipals(0) + " has set it, and may no longer write to its topic.");
         }
-        
+
         TopicPartition partition = new TopicPartition(
                 topic.id(),
                 schedule.getState().getPartition() % topic.partitions().size());

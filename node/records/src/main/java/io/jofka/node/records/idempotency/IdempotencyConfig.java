@@ -1,6 +1,5 @@
 package io.jofka.node.records.idempotency;
 
-
 /**
  * Settings of idempotency keys.
  *

@@ -180,8 +180,7 @@ public final class IdempotencyService {
     public IdempotencyKey restoreScopedKey(IdempotencyKey key, List<TopicImage> topics) {
         ClusterImage image = images.current();
         for (TopicImage one : topics) {
-            if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())
-                    ) {
+            if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())) {
                 throw new ProblemException(
                         Fault.NOT_ENOUGH_REPLICAS,
                         "Topic " + one.name() + " is being restored. If that was interrupted, repeat the restore.");

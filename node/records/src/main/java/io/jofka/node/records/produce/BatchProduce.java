@@ -40,7 +40,7 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");
             }
             ByteBuffer batches = ByteBuffer.wrap(body.array(), 0, body.length());
-            
+
             outcome = options.transaction().isPresent()
                     ? appendInTransaction(call, batches, options)
                     : BatchAppends.await(appends.start(call.target(), call.partition(), batches, options), options);

@@ -186,7 +186,7 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), BATCH_BODIES);
         Parameters params = Parameters.of(request);
-        
+
         TopicTarget target = topics.find(topic);
         ProduceCall call = ProduceCall.of(context, request, response, target, partition, params, false);
         requests.admit(() -> batches.serve(call));

@@ -1,6 +1,5 @@
 package io.jofka.node.tier.backup;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -9,6 +8,7 @@ import io.jofka.api.model.BackupContent;
 import io.jofka.api.model.BackupGroup;
 import io.jofka.api.model.BackupPartition;
 import io.jofka.api.model.BackupTopic;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.RecordAddress;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclFilter;
@@ -133,11 +133,13 @@ public final class BackupContents {
 
     public static Stream<Finding> incomplete(Stream<SavedLog> logs) {
         return logs.filter(log -> !log.getProblem().isEmpty())
-                .map(log -> Finding.error("partition-incomplete", log.getTopic() + "-" + log.getPartition(), log.getProblem(), ""));
+                .map(log -> Finding.error(
+                        "partition-incomplete", log.getTopic() + "-" + log.getPartition(), log.getProblem(), ""));
     }
 
     public static Finding missingTopic(String topic) {
-        return Finding.error("topic-missing", topic, "Topic " + topic + " is missing, because it was being restored.", "");
+        return Finding.error(
+                "topic-missing", topic, "Topic " + topic + " is missing, because it was being restored.", "");
     }
 
     /** A manifest stores its damage as text. */
@@ -198,7 +200,9 @@ public final class BackupContents {
                 image.users().names().size(),
                 acls(image.access()).size(),
                 image.access().quotas().entities().size(),
-                Finding.texts(findings, true), Finding.texts(findings, false), findings);
+                Finding.texts(findings, true),
+                Finding.texts(findings, false),
+                findings);
     }
 
     public static Map<String, List<SavedLog>> byTopic(Stream<SavedLog> logs) {

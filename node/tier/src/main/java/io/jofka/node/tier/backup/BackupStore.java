@@ -1,11 +1,11 @@
 package io.jofka.node.tier.backup;
 
-import com.google.common.collect.Streams;
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.api.model.BackupInfo;
+import io.jofka.api.model.Finding;
 import io.jofka.node.tier.format.Deltas;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.proto.Backup;
@@ -323,7 +323,8 @@ public final class BackupStore {
                 summary.getBytes(),
                 summary.getAddedBytes(),
                 all,
-                Finding.texts(findings, false), findings,
+                Finding.texts(findings, false),
+                findings,
                 summary.getCluster(),
                 summary.getRecords());
     }

@@ -2,8 +2,8 @@ package io.jofka.node.tier.backup;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.batch.InflationLimits;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

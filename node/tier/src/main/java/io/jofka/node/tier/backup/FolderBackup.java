@@ -77,8 +77,9 @@ public final class FolderBackup {
             return caller.includeInList(type, name, patterns.isEmpty());
         } catch (ProblemException e) {
             throw new ProblemException(
-                    e.problem().fault(),
-                    e.problem().detail() + " Use a user with the right to all of them, or select topics.").suggest("topics");
+                            e.problem().fault(),
+                            e.problem().detail() + " Use a user with the right to all of them, or select topics.")
+                    .suggest("topics");
         }
     }
 
@@ -91,9 +92,10 @@ public final class FolderBackup {
             }
         } catch (ProblemException e) {
             throw new ProblemException(
-                    e.problem().fault(),
-                    "Users, ACLs and quotas cannot be saved: " + e.problem().detail()
-                            + " To save the rest, leave them out.").suggest("withoutAccess");
+                            e.problem().fault(),
+                            "Users, ACLs and quotas cannot be saved: "
+                                    + e.problem().detail() + " To save the rest, leave them out.")
+                    .suggest("withoutAccess");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jofka.node.tier.folder;
 
-import io.jofka.node.tier.backup.BackupContext;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
@@ -21,6 +20,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.security.ChangeAudit;
 import io.jofka.node.server.Platform;
+import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
 import io.jofka.node.tier.backup.Cuts;
 import io.jofka.node.tier.backup.FolderBackup;
@@ -127,23 +127,28 @@ public final class Transfers {
                 platform.clock(),
                 Math.min(MAX_ANSWER_BYTES, platform.data().limits().maxBodyBytes()));
         CompletableFuture<BackupTransfer> result = new CompletableFuture<>();
-        var fault = result.handle((_, e) -> Optional.ofNullable((ProblemException) e).map(known -> known.problem().fault()));
+        var fault = result.handle((_, e) -> Optional.ofNullable((ProblemException) e)
+                .map(known -> known.problem().fault()));
         var logged = new ChangeAudit(platform.security().audit())
                 .report(operation, "cluster", Parameters.abbreviate(details), fault, Function.identity());
         transfers.put(id, new Running(principal(), folder, logged.thenCompose(_ -> result)));
-        Thread.ofVirtual().name("jofka-transfer").start(() -> caller.serve(() -> {
-            try {
-                result.complete(work.apply(folder));
-            } catch (RuntimeException e) {
-                result.completeExceptionally(problem(e));
-            }
-        }));
+        Thread.ofVirtual()
+                .name("jofka-transfer")
+                .start(() -> caller.serve(() -> {
+                    try {
+                        result.complete(work.apply(folder));
+                    } catch (RuntimeException e) {
+                        result.completeExceptionally(problem(e));
+                    }
+                }));
     }
 
     private static ProblemException problem(RuntimeException failure) {
         if (Throwables.getRootCause(failure) instanceof ProblemException known) {
             // a client would repeat a request with a transient problem, but the transfer has ended
-            return known.problem().fault().retriable() ? BackupContext.rejection(known.problem().detail()) : known;
+            return known.problem().fault().retriable()
+                    ? BackupContext.rejection(known.problem().detail())
+                    : known;
         }
         LOG.log(System.Logger.Level.WARNING, "A transfer has failed", failure);
         return BackupContext.rejection("The folder is not a valid backup. The log of the node has details.");
@@ -179,7 +184,8 @@ public final class Transfers {
                         ? handle(request)
                         : forward(node, request);
         if (!response.getFault().isEmpty()) {
-            throw new ProblemException(Fault.named(response.getFault()).orElse(Fault.INTERNAL), response.getDetail()).suggest(response.getSuggestionsList().toArray(String[]::new));
+            throw new ProblemException(Fault.named(response.getFault()).orElse(Fault.INTERNAL), response.getDetail())
+                    .suggest(response.getSuggestionsList().toArray(String[]::new));
         }
         return response.getBody().toByteArray();
     }
@@ -209,7 +215,8 @@ public final class Transfers {
                     .build();
         } catch (ProblemException e) {
             return response.setFault(e.problem().fault().name())
-                    .setDetail(e.problem().detail()).addAllSuggestions(e.problem().suggestions())
+                    .setDetail(e.problem().detail())
+                    .addAllSuggestions(e.problem().suggestions())
                     .build();
         }
     }

@@ -3,6 +3,7 @@ package io.jofka.node.tier.machine;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.FeatureRules;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
@@ -16,10 +17,19 @@ import io.jofka.node.metadata.decide.ReplicaPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Decides restores: adapts a lost cluster's metadata records to this cluster and validates them. Pure. */
-record RestoreDecisions(MetadataLimits limits) {
-    Decision<Outcome<Long>> restore(MetadataImage image, MetadataCommand.Restore command) {
+public final class RestoreDecisions implements FeatureRules {
+    @Override
+    public Optional<Decision<?>> decide(MetadataImage image, MetadataLimits limits, MetadataCommand<?> command) {
+        return command instanceof MetadataCommand.Restore restore
+                ? Optional.of(restore(image, limits, restore))
+                : Optional.empty();
+    }
+
+    private static Decision<Outcome<Long>> restore(
+            MetadataImage image, MetadataLimits limits, MetadataCommand.Restore command) {
         ReplicaPlacement placement = new ReplicaPlacement(image);
         if (image.table(TierTables.RESTORE).revision() != command.revision()) {
             return Decision.rejected(Fault.PRECONDITION_FAILED, "Another restore is in progress");

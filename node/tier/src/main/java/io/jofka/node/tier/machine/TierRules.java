@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What tiering and restores add to the controller, with Kafka's rules for the settings of tiered topics. Pure. */
+/** What tiering adds to the controller, with Kafka's rules for the settings of tiered topics. Pure. */
 public final class TierRules implements FeatureRules {
     private static final String ENABLE = "remote.storage.enable";
     private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
@@ -31,11 +31,9 @@ public final class TierRules implements FeatureRules {
 
     @Override
     public Optional<Decision<?>> decide(MetadataImage image, MetadataLimits limits, MetadataCommand<?> command) {
-        return switch (command) {
-            case MetadataCommand.CommitRemote commit -> Optional.of(TierDecisions.commit(image, commit));
-            case MetadataCommand.Restore restore -> Optional.of(new RestoreDecisions(limits).restore(image, restore));
-            default -> Optional.empty();
-        };
+        return command instanceof MetadataCommand.CommitRemote commit
+                ? Optional.of(TierDecisions.commit(image, commit))
+                : Optional.empty();
     }
 
     @Override

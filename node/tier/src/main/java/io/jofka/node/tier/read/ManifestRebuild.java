@@ -2,8 +2,8 @@ package io.jofka.node.tier.read;
 
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;

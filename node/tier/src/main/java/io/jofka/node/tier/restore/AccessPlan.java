@@ -1,10 +1,10 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.AclRule;
@@ -34,8 +34,13 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
         AccessPlan missing = missing(saved, input.ownImage().access());
         if (!request.hasAccess()) {
             if (request.isForAllTopics() && !request.isCopy() && input.backup().getAccessItems() > 0) {
-                notes.add(Finding.note("access-not-restored", "", "The backup also has "
-                        + missing(saved, AccessTables.EMPTY).summary() + ".", "They are restored only on request.", "access"));
+                notes.add(Finding.note(
+                        "access-not-restored",
+                        "",
+                        "The backup also has "
+                                + missing(saved, AccessTables.EMPTY).summary() + ".",
+                        "They are restored only on request.",
+                        "access"));
             }
             return new AccessPlan(List.of(), List.of(), List.of());
         } else if (input.backup().getLacksAccess()) {
@@ -49,7 +54,8 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
         if (!missing.users().stream().map(UserChange::user).allMatch(caller::mayChangeUser)) {
             throw new ProblemException(Fault.FORBIDDEN, "Only a super user can restore super users.");
         }
-        notes.add(Finding.note("access-added", "", (request.isDryRun() ? "Would add " : "Added ") + missing.summary() + "."));
+        notes.add(Finding.note(
+                "access-added", "", (request.isDryRun() ? "Would add " : "Added ") + missing.summary() + "."));
         return missing;
     }
 

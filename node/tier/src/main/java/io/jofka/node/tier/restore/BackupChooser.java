@@ -1,7 +1,7 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.Finding;
 import io.jofka.node.common.Wildcards;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.Parameters;
@@ -106,10 +106,12 @@ final class BackupChooser {
                 .findFirst()
                 .orElseThrow(() -> found.isEmpty()
                         ? notFound(prefersOwn)
-                        : ambiguity(found.stream()
-                                .sorted(Comparator.comparingLong(
-                                        one -> -one.listed().timeMs()))
-                                .map(this::describe), true));
+                        : ambiguity(
+                                found.stream()
+                                        .sorted(Comparator.comparingLong(
+                                                one -> -one.listed().timeMs()))
+                                        .map(this::describe),
+                                true));
     }
 
     private String describe(SourceBackup one) {
@@ -168,7 +170,13 @@ final class BackupChooser {
                 .filter(one -> hasLastingVersions(request)
                         && one.listed().timeMs() < chosen.listed().timeMs())
                 .limit(MAX_SHOWN)
-                .map(one -> Finding.note("deleted-before-backup", one.item().name(), "Not included, because it was deleted before this backup: " + describe(request, one) + ".", "To restore it, choose its last backup, of " + one.listed().time() + ".", "at=" + one.listed().time()))
+                .map(one -> Finding.note(
+                        "deleted-before-backup",
+                        one.item().name(),
+                        "Not included, because it was deleted before this backup: " + describe(request, one) + ".",
+                        "To restore it, choose its last backup, of "
+                                + one.listed().time() + ".",
+                        "at=" + one.listed().time()))
                 .toList();
         return new SourceBackup(source, chosen.directory(), chosen.listed(), chosen.backup(), notes);
     }
@@ -253,11 +261,15 @@ final class BackupChooser {
     }
 
     private ProblemException ambiguity(RestoreRequest request, List<Findings> candidates, boolean namesGeneration) {
-        return ambiguity(candidates.stream()
-                .flatMap(one -> one.sightings.values().stream())
-                .sorted(Comparator.<Sighting>comparingLong(one -> -one.listed().timeMs())
-                        .thenComparing(one -> one.item().name()))
-                .map(one -> one.listed().time() + (namesGeneration ? " in generation " + one.generation() : "") + ": " + describe(request, one)), namesGeneration);
+        return ambiguity(
+                candidates.stream()
+                        .flatMap(one -> one.sightings.values().stream())
+                        .sorted(Comparator.<Sighting>comparingLong(
+                                        one -> -one.listed().timeMs())
+                                .thenComparing(one -> one.item().name()))
+                        .map(one -> one.listed().time() + (namesGeneration ? " in generation " + one.generation() : "")
+                                + ": " + describe(request, one)),
+                namesGeneration);
     }
 
     private static String describe(RestoreRequest request, Sighting one) {
@@ -281,7 +293,9 @@ final class BackupChooser {
                 "Several backups could be meant, so nothing has changed. Choose one of those below.\n  "
                         + all.stream().limit(MAX_SHOWN).collect(Collectors.joining("\n  "))
                         + (all.size() > MAX_SHOWN
-                                ? "\n  and " + (all.size() - MAX_SHOWN) + " earlier ones, which any other time selects" : ""), namesGeneration ? new String[] {"generation", "at"} : new String[] {"at"});
+                                ? "\n  and " + (all.size() - MAX_SHOWN) + " earlier ones, which any other time selects"
+                                : ""),
+                namesGeneration ? new String[] {"generation", "at"} : new String[] {"at"});
     }
 
     private ProblemException notFound(RestoreRequest request, Collection<Findings> all) {

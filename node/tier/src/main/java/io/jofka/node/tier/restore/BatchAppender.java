@@ -1,14 +1,14 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.node.tier.backup.BackupContext;
-import java.util.function.ToLongFunction;
-import io.jofka.api.batch.BatchHeader;
-import io.jofka.api.batch.LogRecord;
-import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchBuilder;
-import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.tier.backup.BackupContext;
 import java.nio.ByteBuffer;
+import java.util.function.ToLongFunction;
 
 /**
  * Appends records to one partition in large batches, each exactly once. Nothing else may write there. Not thread-safe.
@@ -16,8 +16,6 @@ import java.nio.ByteBuffer;
 final class BatchAppender {
     /** The maximum number of offsets in one batch that a node accepts. */
     private static final int MAX_OFFSETS = 1 << 28;
-
-    
 
     /** Smaller batches are combined. */
     private static final int LARGE_BYTES = 64 << 10;

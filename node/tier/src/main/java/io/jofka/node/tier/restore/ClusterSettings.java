@@ -82,11 +82,16 @@ record ClusterSettings(RestoreChecks checks, List<Finding> notes) {
         MetadataImage saved = input.savedImage();
         saved.allNodeConfigs().keySet().stream()
                 .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
-                .forEach(key -> notes.add(Finding.note("node-settings-not-restored", NamedConfigs.owner(key), "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new.")));
+                .forEach(key -> notes.add(Finding.note(
+                        "node-settings-not-restored",
+                        NamedConfigs.owner(key),
+                        "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new.")));
         saved.topics().stream()
                 .filter(topic -> !BalanceState.pins(saved, topic.id()).isEmpty())
-                .forEach(topic ->
-                        notes.add(Finding.note("pins-not-restored", topic.name(), "The pins of topic " + topic.name() + " are not restored: the nodes are new.")));
+                .forEach(topic -> notes.add(Finding.note(
+                        "pins-not-restored",
+                        topic.name(),
+                        "The pins of topic " + topic.name() + " are not restored: the nodes are new.")));
         BackupSource source = input.source().source();
         for (BackupStore directory : source.generations()) {
             source.newest(directory, _ -> true, _ -> true)
@@ -94,7 +99,10 @@ record ClusterSettings(RestoreChecks checks, List<Finding> notes) {
                             .getMetadata()
                             .getAncestorsList()
                             .contains(input.source().directory().generation()))
-                    .ifPresent(other -> notes.add(Finding.note("later-generation", directory.generation(), "Generation " + directory.generation() + " was restored from this one, and last saved at "
+                    .ifPresent(other -> notes.add(Finding.note(
+                            "later-generation",
+                            directory.generation(),
+                            "Generation " + directory.generation() + " was restored from this one, and last saved at "
                                     + other.listed().time() + ". Its records and changes are not included.")));
         }
     }

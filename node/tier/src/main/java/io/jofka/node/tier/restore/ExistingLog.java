@@ -3,13 +3,13 @@ package io.jofka.node.tier.restore;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import io.jofka.api.batch.BatchReader;
-import io.jofka.node.tier.backup.CutReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContext;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.tier.proto.SavedLog;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import io.jofka.api.model.BackupGroup;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
@@ -65,12 +65,15 @@ record GroupPlan(
             caller.require(AclOperation.READ, ResourceType.GROUP, name);
             if (queues.contains(name)) {
                 throw BackupContext.rejection(
-                        "Group " + name + " has the name of a queue. Delete that, or leave out the groups.", "withoutGroups");
+                        "Group " + name + " has the name of a queue. Delete that, or leave out the groups.",
+                        "withoutGroups");
             }
             OffsetPlan plan = compare(input, name, positions, own.get(name));
             if (plan.has("group-has-members")) {
                 String stop = "Group " + name + " has members, so its offsets cannot be set. Stop them";
-                throw request.restoresTopics() ? BackupContext.rejection(stop + ", or leave out the groups.", "withoutGroups") : BackupContext.rejection(stop + ", and repeat the restore.");
+                throw request.restoresTopics()
+                        ? BackupContext.rejection(stop + ", or leave out the groups.", "withoutGroups")
+                        : BackupContext.rejection(stop + ", and repeat the restore.");
             }
             var written = plan.commits().stream().map(NewOffset::partition).collect(Collectors.toSet());
             List<Position> changed = positions.stream()
@@ -118,17 +121,23 @@ record GroupPlan(
         for (Position one : saved) {
             long start = new ExistingLog(input.cluster(), one.partition()).start();
             if (OffsetGaps.used(input.ownImage(), one.partition(), one.offset(), start) > 0) {
-                notes.add(Finding.note("group-records-deleted", group, "Group " + group + " continues at offset " + start + " of "
-                        + one.topic().name() + "-" + one.partition().partition()
-                        + ", because the earlier records have been deleted."));
+                notes.add(Finding.note(
+                        "group-records-deleted",
+                        group,
+                        "Group " + group + " continues at offset " + start + " of "
+                                + one.topic().name() + "-" + one.partition().partition()
+                                + ", because the earlier records have been deleted."));
             }
         }
         List<TopicPartition> restarted = new ArrayList<>();
         later.forEach(partition -> input.ownImage().topic(partition.topicId()).ifPresent(topic -> {
             CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name());
             restarted.add(partition);
-            notes.add(Finding.note("group-restarted", group, "Group " + group + " had no offset in " + topic.name() + "-" + partition.partition()
-                    + " at the backup, so it starts at the first record there."));
+            notes.add(Finding.note(
+                    "group-restarted",
+                    group,
+                    "Group " + group + " had no offset in " + topic.name() + "-" + partition.partition()
+                            + " at the backup, so it starts at the first record there."));
         }));
         return restarted;
     }
@@ -145,7 +154,8 @@ record GroupPlan(
             }
             return missing;
         } catch (ProblemException e) {
-            notes.add(RestoreRun.omission("group-settings-not-restored", name, "The settings of group " + name + " are not restored", e));
+            notes.add(RestoreRun.omission(
+                    "group-settings-not-restored", name, "The settings of group " + name + " are not restored", e));
             return Map.of();
         }
     }

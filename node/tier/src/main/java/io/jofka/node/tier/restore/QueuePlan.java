@@ -1,8 +1,8 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
 import io.jofka.api.model.BackupGroup;
+import io.jofka.api.model.Finding;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.TierTables;
@@ -72,7 +72,11 @@ record QueuePlan(
             try {
                 restore.accept(queue.name(), schedule);
             } catch (ProblemException e) {
-                notes.add(RestoreRun.omission("schedule-not-restored", queue.name() + "/" + schedule.getName(), "Schedule " + schedule.getName() + " of queue " + queue.name() + " is not restored", e));
+                notes.add(RestoreRun.omission(
+                        "schedule-not-restored",
+                        queue.name() + "/" + schedule.getName(),
+                        "Schedule " + schedule.getName() + " of queue " + queue.name() + " is not restored",
+                        e));
             }
         }
         return notes;

@@ -1,7 +1,7 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Maps;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.TopicAdmin;
@@ -78,8 +78,12 @@ record QueuePlanner(
         if (read.isEmpty()) {
             return Optional.empty();
         } else if (!input.request().hasGroups()) {
-            notes.add(Finding.note("queue-without-state", queue.name(), "Queue " + queue.name()
-                            + " is paused, because it gets no saved state and would deliver all restored records.", "Reset it, and run 'jofka queue resume'."));
+            notes.add(Finding.note(
+                    "queue-without-state",
+                    queue.name(),
+                    "Queue " + queue.name()
+                            + " is paused, because it gets no saved state and would deliver all restored records.",
+                    "Reset it, and run 'jofka queue resume'."));
             return Optional.of(new QueuePlan(queue, List.of(), List.of(), Map.of(), false, List.of(), true));
         }
         boolean skips = input.configs()
@@ -87,10 +91,13 @@ record QueuePlanner(
                 .orElse(QueueConfigs.OFFSET_RESET.defaultValue())
                 .strip()
                 .equalsIgnoreCase("latest");
-        read.forEach(topic -> notes.add(Finding.note("queue-not-in-backup", queue.name(), "The backup has no state of queue " + queue.name() + " in topic " + topic.name()
-                + ". The queue " + (skips ? "skips" : "delivers") + " the restored records, because its "
-                + QueueConfigs.OFFSET_RESET.name() + " is " + (skips ? "" : "not ")
-                + "latest. It is paused until 'jofka queue resume'.")));
+        read.forEach(topic -> notes.add(Finding.note(
+                "queue-not-in-backup",
+                queue.name(),
+                "The backup has no state of queue " + queue.name() + " in topic " + topic.name()
+                        + ". The queue " + (skips ? "skips" : "delivers") + " the restored records, because its "
+                        + QueueConfigs.OFFSET_RESET.name() + " is " + (skips ? "" : "not ")
+                        + "latest. It is paused until 'jofka queue resume'.")));
         List<Position> starts = read.stream()
                 .flatMap(topic -> topic.logs().stream()
                         .map(log -> new Position(
@@ -122,8 +129,12 @@ record QueuePlanner(
                 : read.stream().filter(getsState).map(TopicPlan::name).toList();
         if (names.isEmpty() && !request.isCluster()) {
             if (!read.isEmpty()) {
-                notes.add(Finding.note("queue-unchanged", name, "Queue " + name
-                                + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored."));
+                notes.add(
+                        Finding.note(
+                                "queue-unchanged",
+                                name,
+                                "Queue " + name
+                                        + " exists and keeps its jobs and schedules as they are now, because no records of its topics are restored."));
             }
             return Optional.empty();
         } else if (existing.isEmpty()) {
@@ -144,10 +155,13 @@ record QueuePlanner(
                                 .toList())
                         .build();
         boolean resumes = isNew && request.resumesQueues() && !definition.hasPush();
-        notes.add(Finding.note(resumes ? "queue-resumed" : "queue-paused", name, "Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
-                + (resumes ? " runs again." : " is paused until 'jofka queue resume'.")
-                + " Jobs that were finished or cancelled after the backup are open again"
-                + existing.map(queue -> exceptIn(queue, names)).orElse("") + "."));
+        notes.add(Finding.note(
+                resumes ? "queue-resumed" : "queue-paused",
+                name,
+                "Queue " + name + (definition.hasPush() ? " has a webhook, and" : "")
+                        + (resumes ? " runs again." : " is paused until 'jofka queue resume'.")
+                        + " Jobs that were finished or cancelled after the backup are open again"
+                        + existing.map(queue -> exceptIn(queue, names)).orElse("") + "."));
         if (existing.isEmpty() && saved.definition().hasPush() && !isTrusted) {
             notes.add(missingWebhook(name, saved.definition().getPush()));
         }
@@ -196,8 +210,11 @@ record QueuePlanner(
                     + position.partition().partition() + " from offset " + needed + ", but the records before offset "
                     + start + " have been deleted.";
             if (needed < position.log().getEndOffset() && !input.request().acceptsLoss()) {
-                throw BackupContext.rejection(loss
-                        + " The backup has those of its time. Restore topic " + topic + " with its queue under other names, or accept the loss.", "prefix", "acceptLoss");
+                throw BackupContext.rejection(
+                        loss + " The backup has those of its time. Restore topic " + topic
+                                + " with its queue under other names, or accept the loss.",
+                        "prefix",
+                        "acceptLoss");
             }
             notes.add(Finding.note("queue-jobs-deleted", queue, loss));
         }
@@ -205,11 +222,14 @@ record QueuePlanner(
 
     private void requireFreeName(String name) {
         if (name.isBlank() || name.length() > QueueAdmin.MAX_NAME) {
-            throw BackupContext.rejection("The name of queue " + Parameters.abbreviate(name)
-                    + " is too long. Shorten the prefix, or leave out the queues.", "withoutGroups");
+            throw BackupContext.rejection(
+                    "The name of queue " + Parameters.abbreviate(name)
+                            + " is too long. Shorten the prefix, or leave out the queues.",
+                    "withoutGroups");
         } else if (ownGroups.stream().anyMatch(group -> group.group().equals(name))) {
             throw BackupContext.rejection(
-                    "Queue " + name + " has the name of a consumer group. Delete that, or leave out the queues.", "withoutGroups");
+                    "Queue " + name + " has the name of a consumer group. Delete that, or leave out the queues.",
+                    "withoutGroups");
         }
     }
 
@@ -224,9 +244,13 @@ record QueuePlanner(
                     && topics.stream().noneMatch(one -> one.name().equals(topic))) {
                 configs.remove(DEAD_LETTER_TOPIC);
                 configs.put("queue.keep.dead", "true");
-                notes.add(Finding.note("dead-letter-topic-missing", name, "Queue " + name
-                        + " keeps its dead records instead of copying them, because the cluster has no topic " + topic
-                        + "."));
+                notes.add(Finding.note(
+                        "dead-letter-topic-missing",
+                        name,
+                        "Queue " + name
+                                + " keeps its dead records instead of copying them, because the cluster has no topic "
+                                + topic
+                                + "."));
             }
         }
         if (input.isFolder()) {

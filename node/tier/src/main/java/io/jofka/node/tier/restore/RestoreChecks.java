@@ -1,8 +1,8 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
@@ -28,7 +28,8 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
         if (request.isCluster() && input.backup().getIsPartial()) {
             throw BackupContext.rejection(
                     "The folder lacks settings that a whole cluster needs. Restore its topics with the pattern *"
- + (input.backup().getLacksAccess() ? "." : ", and then its users."), "topics");
+                            + (input.backup().getLacksAccess() ? "." : ", and then its users."),
+                    "topics");
         } else if (!request.isCluster() && SavedImages.isHalfRestored(input.ownImage())) {
             throw BackupContext.rejection("The restore of the whole cluster is unfinished. Repeat it first.");
         } else if (request.restoresTopics() && input.configs().isRecovering(input.ownImage())) {
@@ -62,8 +63,10 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
                                 input.ownImage().nodeConfigs(""))
                                 .stream())
                 .distinct()
-                .forEach(added ->
-                        notes.add(Finding.note("stricter-security", "", "Clients may lose access: unlike the lost cluster, this one " + added + ".")));
+                .forEach(added -> notes.add(Finding.note(
+                        "stricter-security",
+                        "",
+                        "Clients may lose access: unlike the lost cluster, this one " + added + ".")));
     }
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
@@ -163,8 +166,10 @@ record RestoreChecks(RestoreInput input, List<PeerSettings> nodes) {
         }
         List<TopicImage> topics = BackupContext.topics(input.ownImage());
         if (stage == Stage.NONE && !topics.isEmpty()) {
-            throw BackupContext.rejection("Restoring everything needs an empty cluster, but this one has the topic "
-                    + topics.getFirst().name() + ". To restore single topics, name them.", "topics");
+            throw BackupContext.rejection(
+                    "Restoring everything needs an empty cluster, but this one has the topic "
+                            + topics.getFirst().name() + ". To restore single topics, name them.",
+                    "topics");
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.jofka.node.tier.restore;
 
-import com.google.common.collect.Streams;
 import com.google.common.collect.Lists;
-import io.jofka.api.model.Finding;
-import io.jofka.node.metadata.RecoveryMargins;
+import com.google.common.collect.Streams;
 import io.jofka.api.model.BackupContent;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.RestoredPartition;
 import io.jofka.node.access.AclOperation;
@@ -15,6 +14,7 @@ import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
@@ -74,13 +74,15 @@ record RestorePlan(
         RestoreRequest request = input.request();
         List<Finding> notes = new ArrayList<>(Lists.transform(input.backup().getNotesList(), BackupContents::leftOut));
         notes.addAll(input.source().notes());
-        List<Finding> damage = new ArrayList<>(Lists.transform(input.backup().getDamageList(), BackupContents::damaged));
+        List<Finding> damage =
+                new ArrayList<>(Lists.transform(input.backup().getDamageList(), BackupContents::damaged));
         RestoreChecks checks = new RestoreChecks(input, PeerSettings.collect(input.cluster(), request.isCluster()));
         checks.requireSuitableCluster();
         List<TopicPlan> topics = new TopicPlanner(input, checks.nodes(), notes, damage).plan();
         boolean isDone = request.isCluster() && input.stage() == Lineage.Stage.RESTORED;
         if (isDone && topics.stream().anyMatch(TopicPlan::isWritten)) {
-            throw BackupContext.rejection("This cluster was restored before. To restore a topic again, name it.", "topics");
+            throw BackupContext.rejection(
+                    "This cluster was restored before. To restore a topic again, name it.", "topics");
         } else if (isDone) {
             notes.add(Finding.note("restored-before", "", "This backup was restored before; nothing has changed now."));
         }
@@ -116,7 +118,10 @@ record RestorePlan(
                 readers,
                 new Findings(
                         notes.stream().distinct().toList(),
-                        damage.stream().distinct().sorted(Comparator.comparing(Finding::message)).toList(),
+                        damage.stream()
+                                .distinct()
+                                .sorted(Comparator.comparing(Finding::message))
+                                .toList(),
                         missing.stream().map(SourceBackup.BackupObject::key).collect(Collectors.toUnmodifiableSet())));
     }
 
@@ -130,7 +135,11 @@ record RestorePlan(
             throw BackupContext.rejection("The producer ids of the backup are invalid.");
         } else if (!CallerAccess.current()
                 .isVisible(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name())) {
-            notes.add(Finding.note("keys-not-restored", "", "Producer ids and idempotency keys are not restored, because this user may not alter the cluster.", "Restart all producers of the topics."));
+            notes.add(Finding.note(
+                    "keys-not-restored",
+                    "",
+                    "Producer ids and idempotency keys are not restored, because this user may not alter the cluster.",
+                    "Restart all producers of the topics."));
             return Optional.empty();
         }
         return Optional.of(List.copyOf(input.backup().getKeysList()));
@@ -147,7 +156,8 @@ record RestorePlan(
     /** @param notes and {@code damage} of the run */
     RestoreReport report(List<Finding> notes, Collection<Finding> damage) {
         List<Finding> all = Streams.concat(
-                        Stream.concat(findings.damage().stream(), damage.stream()).sorted(Comparator.comparing(Finding::message)),
+                        Stream.concat(findings.damage().stream(), damage.stream())
+                                .sorted(Comparator.comparing(Finding::message)),
                         findings.notes().stream(),
                         notes.stream())
                 .distinct()
@@ -173,7 +183,10 @@ record RestorePlan(
                         : access.acls().size(),
                 input.request().isCluster()
                         ? input.savedImage().access().quotas().entities().size()
-                        : access.quotas().size(), Finding.texts(all, true), Finding.texts(all, false), all);
+                        : access.quotas().size(),
+                Finding.texts(all, true),
+                Finding.texts(all, false),
+                all);
         return new RestoreReport(
                 input.source().directory().generation(),
                 time,
@@ -192,7 +205,8 @@ record RestorePlan(
                                         0)))
                         .toList(),
                 Objects.requireNonNull(content.damage()),
-                Objects.requireNonNull(content.notes()), all,
+                Objects.requireNonNull(content.notes()),
+                all,
                 content);
     }
 }

@@ -1,19 +1,19 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.node.rest.Problem;
-import io.jofka.api.model.Finding;
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
 import com.google.common.base.Throwables;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.queues.proto.Schedule;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.backup.BackupContents;
 import io.jofka.node.tier.backup.BackupContext;
@@ -73,15 +73,23 @@ final class RestoreRun {
         } catch (ProblemException | CompletionException e) {
             Problem why = e instanceof ProblemException known
                     ? known.problem()
-                    : Problem.of(Fault.OUTCOME_UNKNOWN, "The store failed: " + Throwables.getRootCause(e).getMessage() + ".");
+                    : Problem.of(
+                            Fault.OUTCOME_UNKNOWN,
+                            "The store failed: " + Throwables.getRootCause(e).getMessage() + ".");
             // the next attempt cannot tell which users and ACLs were replaced
             throw new ProblemException(
-                    Fault.OUTCOME_UNKNOWN,
-                    why.detail() + " The restore is unfinished; repeat it to continue."
-                            + (input.request().isCluster()
-                                    ? " When it has finished: "
-                                            + String.join(" ", Finding.texts(plan.findings().notes(), false))
-                                    : "")).suggest(why.suggestions().toArray(String[]::new));
+                            Fault.OUTCOME_UNKNOWN,
+                            why.detail() + " The restore is unfinished; repeat it to continue."
+                                    + (input.request().isCluster()
+                                            ? " When it has finished: "
+                                                    + String.join(
+                                                            " ",
+                                                            Finding.texts(
+                                                                    plan.findings()
+                                                                            .notes(),
+                                                                    false))
+                                            : ""))
+                    .suggest(why.suggestions().toArray(String[]::new));
         }
         return plan.report(notes, damage);
     }
@@ -143,8 +151,10 @@ final class RestoreRun {
 
     private void onDamage(SourceBackup.BackupObject piece) {
         if (!input.request().acceptsLoss()) {
-            throw BackupContext.rejection(piece.damage().text() + " Repair the "
-                    + input.source().source().noun() + ", or accept the loss to restore the rest.", "acceptLoss");
+            throw BackupContext.rejection(
+                    piece.damage().text() + " Repair the "
+                            + input.source().source().noun() + ", or accept the loss to restore the rest.",
+                    "acceptLoss");
         }
         damage.add(piece.damage());
     }

@@ -1,7 +1,7 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Sets;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
@@ -70,8 +70,11 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
         return Stream.concat(before.stream(), now.stream())
                 .filter(principal -> before.contains(principal) != now.contains(principal))
                 .sorted()
-                .map(principal -> Finding.note("super-user-differs", principal, principal + (now.contains(principal) ? " is now" : " is no longer")
-                        + " a super user: jofka.security.super-users differs from that of the lost cluster."))
+                .map(principal -> Finding.note(
+                        "super-user-differs",
+                        principal,
+                        principal + (now.contains(principal) ? " is now" : " is no longer")
+                                + " a super user: jofka.security.super-users differs from that of the lost cluster."))
                 .toList();
     }
 
@@ -80,12 +83,19 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
             return addedNote("user", user, "User " + user, replaced);
         }
         return replaced
-                ? Finding.note("password-replaced", user, "User " + user + " gets the password that it had in the lost cluster.")
-                : Finding.note("password-kept", user, "User " + user + " keeps the password that it has in this cluster.");
+                ? Finding.note(
+                        "password-replaced",
+                        user,
+                        "User " + user + " gets the password that it had in the lost cluster.")
+                : Finding.note(
+                        "password-kept", user, "User " + user + " keeps the password that it has in this cluster.");
     }
 
     private static Finding addedNote(String kind, String subject, String words, boolean deleted) {
-        return Finding.note(kind + (deleted ? "-deleted" : "-kept"), subject, words + (deleted ? " is deleted:" : " stays, although") + " the lost cluster did not have it.");
+        return Finding.note(
+                kind + (deleted ? "-deleted" : "-kept"),
+                subject,
+                words + (deleted ? " is deleted:" : " stays, although") + " the lost cluster did not have it.");
     }
 
     private Stream<String> differingUsers() {

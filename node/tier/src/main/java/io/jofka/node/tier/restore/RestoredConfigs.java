@@ -43,8 +43,11 @@ final class RestoredConfigs {
             String after = staysSet ? now : input.savedImage().nodeConfigs("").getOrDefault(key.nodeKey(), now);
             String before = input.backup().getMetadata().getTopicDefaultsOrDefault(key.name(), after);
             if (!before.equals(after) && oldDefaults.put(key.name(), before) == null) {
-                notes.add(Finding.note("default-kept", key.name(), "Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
-                        + " is " + after + "."));
+                notes.add(Finding.note(
+                        "default-kept",
+                        key.name(),
+                        "Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
+                                + " is " + after + "."));
             }
         }
     }
@@ -56,8 +59,11 @@ final class RestoredConfigs {
         if (!isTiered && TierTables.activation(input.savedImage(), saved.id()).isPresent()) {
             configs.keySet().removeIf(key -> key.startsWith("remote."));
             if (!input.request().isForLaterRecords()) {
-                notes.add(Finding.note("topic-not-tiered", target.name(), "All records of topic " + saved.name()
-                        + " go to the disks, because this cluster has no jofka.tier.url."));
+                notes.add(Finding.note(
+                        "topic-not-tiered",
+                        target.name(),
+                        "All records of topic " + saved.name()
+                                + " go to the disks, because this cluster has no jofka.tier.url."));
             }
         }
         Map<String, String> replaced = new TreeMap<>(target.ownConfigs());
@@ -72,8 +78,11 @@ final class RestoredConfigs {
                     key, input.backup().getMetadata().getTopicDefaultsMap().get(key));
             configs.put(key, value);
             if (before != null && !before.equals(value)) {
-                notes.add(Finding.note("config-replaced", target.name(), "Topic " + target.name() + " has " + key + "=" + value + " instead of the saved " + before
-                        + "."));
+                notes.add(Finding.note(
+                        "config-replaced",
+                        target.name(),
+                        "Topic " + target.name() + " has " + key + "=" + value + " instead of the saved " + before
+                                + "."));
             }
         });
         return Map.copyOf(configs);
@@ -115,9 +124,15 @@ final class RestoredConfigs {
                                 : settings.retentionMs() >= 0 ? olderThan(horizonMs, log) : 0)
                 .sum();
         if (settings.delete() && expiring > 0) {
-            notes.add(Finding.note("records-expire", topic.name(), "The retention of topic " + topic.name() + " will delete up to "
-                    + BackupChooser.count(expiring, "restored record")
-                    + " within an hour.", "To keep them, restore it with retention.ms=-1" + (settings.retentionBytes() >= 0 ? " and retention.bytes=-1." : "."), "configs"));
+            notes.add(Finding.note(
+                    "records-expire",
+                    topic.name(),
+                    "The retention of topic " + topic.name() + " will delete up to "
+                            + BackupChooser.count(expiring, "restored record")
+                            + " within an hour.",
+                    "To keep them, restore it with retention.ms=-1"
+                            + (settings.retentionBytes() >= 0 ? " and retention.bytes=-1." : "."),
+                    "configs"));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.TopicPartition;
@@ -100,7 +100,8 @@ public final class Restores {
             throw BackupContext.rejection(
                     "The backup is damaged. "
                             + damage.stream().limit(MAX_LISTED_DAMAGE).collect(Collectors.joining(" "))
-                            + " A dry run lists everything. Choose another backup or other topics, or accept the loss to restore the rest.", "acceptLoss");
+                            + " A dry run lists everything. Choose another backup or other topics, or accept the loss to restore the rest.",
+                    "acceptLoss");
         }
         return new RestoreRun(plan, tierStore, schedules).run();
     }

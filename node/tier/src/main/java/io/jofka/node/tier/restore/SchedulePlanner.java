@@ -74,7 +74,10 @@ record SchedulePlanner(
                         .setState(ScheduleState.newBuilder()
                                 .setLastJob(schedule.getState().getLastJob()))
                         .build());
-                note("schedule-continues", schedule, "continues now. It does not make up for the times since the queue was deleted.");
+                note(
+                        "schedule-continues",
+                        schedule,
+                        "continues now. It does not make up for the times since the queue was deleted.");
             } else if (!keepsRecords && obstacle.isEmpty()) {
                 restored.add(schedule);
                 live.remove(schedule.getName());
@@ -89,7 +92,10 @@ record SchedulePlanner(
                         .setReachedMs(input.source().listed().timeMs())
                         .build();
                 restored.add(lacking);
-                note("schedule-not-in-backup", now, "is not in the backup, so only its times after "
+                note(
+                        "schedule-not-in-backup",
+                        now,
+                        "is not in the backup, so only its times after "
                                 + Instant.ofEpochMilli(ScheduleTimes.unknownUntilMs(lacking, now))
                                 + " are produced again.");
             }
@@ -100,13 +106,19 @@ record SchedulePlanner(
     private void noteUnknownTimes(Schedule saved, Schedule now) {
         long untilMs = ScheduleTimes.unknownUntilMs(saved, now);
         if (untilMs > saved.getReachedMs()) {
-            note("schedule-times-unknown", now, "cannot repeat its times from " + Instant.ofEpochMilli(saved.getReachedMs()) + " to "
+            note(
+                    "schedule-times-unknown",
+                    now,
+                    "cannot repeat its times from " + Instant.ofEpochMilli(saved.getReachedMs()) + " to "
                             + Instant.ofEpochMilli(untilMs)
                             + ", because it was set anew, or changed more than once, after the backup.");
         }
     }
 
     private void note(String code, Schedule schedule, String predicate) {
-        notes.add(Finding.note(code, queue + "/" + schedule.getName(), "Schedule " + schedule.getName() + " of queue " + queue + " " + predicate));
+        notes.add(Finding.note(
+                code,
+                queue + "/" + schedule.getName(),
+                "Schedule " + schedule.getName() + " of queue " + queue + " " + predicate));
     }
 }

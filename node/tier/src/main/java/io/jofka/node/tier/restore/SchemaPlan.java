@@ -49,7 +49,8 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
             long count = changed.filter(name -> !name.isEmpty()).distinct().count();
             String versions = BackupChooser.count(plan.added().size(), "schema version");
             String verb = request.isDryRun() ? "Would add " : "Added ";
-            notes.add(Finding.note("schemas-added", "", verb + versions + " of " + BackupChooser.count(count, "subject") + "."));
+            notes.add(Finding.note(
+                    "schemas-added", "", verb + versions + " of " + BackupChooser.count(count, "subject") + "."));
         }
         var steps = plan.changes().stream()
                 .map(change -> List.<MetadataRecord>of(
@@ -59,7 +60,9 @@ record SchemaPlan(List<List<MetadataRecord>> steps, int versions) {
 
     private static SchemaCopy.Plan withoutConflict(SchemaCopy.Plan plan) {
         plan.findings().stream().filter(Finding::blocks).findFirst().ifPresent(conflict -> {
-            throw BackupContext.rejection("Schemas: " + conflict.message() + " To restore the rest, leave out the schemas.", "withoutSchemas");
+            throw BackupContext.rejection(
+                    "Schemas: " + conflict.message() + " To restore the rest, leave out the schemas.",
+                    "withoutSchemas");
         });
         return plan;
     }

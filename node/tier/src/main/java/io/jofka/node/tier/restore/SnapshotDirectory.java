@@ -3,7 +3,6 @@ package io.jofka.node.tier.restore;
 import com.google.protobuf.MessageLite;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.proto.LatestSnapshot;
-import io.jofka.node.tier.proto.Lease;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
 import io.jofka.node.tier.store.ObjectStore;
@@ -17,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The folder {@code <generation>/cluster/}, in which earlier versions have saved snapshots instead of backups. Blocks. */
-public record SnapshotDirectory(ObjectStore store, String generation) {
+record SnapshotDirectory(ObjectStore store, String generation) {
     record Kind<M extends MessageLite>(String name, Frame<M> frame) {
         String suffix() {
             return "." + name;
@@ -26,8 +25,6 @@ public record SnapshotDirectory(ObjectStore store, String generation) {
 
     static final Kind<SavedMetadata> METADATA = new Kind<>("metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
     static final Kind<SavedOffsets> OFFSETS = new Kind<>("offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
-
-    private static final Frame<Lease> LEASE = new Frame<>(0x4A544C53, Lease.parser());
     private static final Frame<LatestSnapshot> LATEST = new Frame<>(0x4A544C54, LatestSnapshot.parser());
     private static final int MAX_SMALL_OBJECT_BYTES = 1_024;
 
@@ -86,27 +83,5 @@ public record SnapshotDirectory(ObjectStore store, String generation) {
 
     private String latestKey(Kind<?> kind) {
         return generation + "/cluster/latest-" + kind.name();
-    }
-
-    /** Lets a node that starts notice that its metadata is older than the store. */
-    public void saveRevision(long revision) {
-        store.put(
-                        leaseKey(),
-                        ObjectStore.Content.of(LEASE.encode(
-                                Lease.newBuilder().setRevision(revision).build())))
-                .join();
-    }
-
-    /** A revision of the pointers that the generation has committed; zero if none is known. */
-    public long revision() {
-        return new VerifiedReads(store)
-                .read(leaseKey(), 0, MAX_SMALL_OBJECT_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), _ -> {})
-                .join()
-                .map(Lease::getRevision)
-                .orElse(0L);
-    }
-
-    private String leaseKey() {
-        return generation + "/cluster/lease";
     }
 }

@@ -15,6 +15,7 @@ import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedPosition;
 import io.jofka.node.tier.proto.SavedPositions;
 import io.jofka.node.tier.proto.SavedProgress;
+import io.jofka.node.tier.read.ManifestChoice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

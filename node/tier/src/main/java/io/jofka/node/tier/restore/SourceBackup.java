@@ -1,19 +1,19 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.node.tier.backup.CutReader;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Finding;
 import io.jofka.node.records.read.AbortedFilter;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.tier.backup.DamageMarkers;
 import io.jofka.node.tier.backup.NamedObjects;
 import io.jofka.node.tier.backup.VerifiedObjects;
@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is being read. Thread-safe; blocks. The notes come from the choice among the backups. */
-record SourceBackup(BackupSource source, BackupStore directory, BackupStore.Listed listed, Backup backup, List<Finding> notes) {
+record SourceBackup(
+        BackupSource source, BackupStore directory, BackupStore.Listed listed, Backup backup, List<Finding> notes) {
     private static final int WINDOW_BYTES = 4 << 20;
 
     /** No node has checked the batches of a folder. */
@@ -66,8 +67,10 @@ record SourceBackup(BackupSource source, BackupStore directory, BackupStore.List
         }
 
         Finding damage() {
-            return unreadable(log, "Offsets " + Math.max(baseOffset, log.getStartOffset())
-                    + " to " + (endOffset - 1) + " are unreadable: " + key + " is missing or damaged.");
+            return unreadable(
+                    log,
+                    "Offsets " + Math.max(baseOffset, log.getStartOffset()) + " to " + (endOffset - 1)
+                            + " are unreadable: " + key + " is missing or damaged.");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.PeerRequests;
@@ -23,6 +23,7 @@ import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.OwnConfigs;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.proto.SavedProgress;
+import io.jofka.node.tier.read.ManifestChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,30 +84,44 @@ final class TopicPlanner {
         });
         if (!obstacles.isEmpty()) {
             throw new ProblemException(
-                    obstacles.getFirst().fault(),
-                    obstacles.stream()
-                            .map(Problem::detail)
-                            .distinct()
-                            .limit(MAX_LISTED_OBSTACLES)
-                            .collect(Collectors.joining("\n  "))).suggest(obstacles.getFirst().suggestions().toArray(String[]::new));
+                            obstacles.getFirst().fault(),
+                            obstacles.stream()
+                                    .map(Problem::detail)
+                                    .distinct()
+                                    .limit(MAX_LISTED_OBSTACLES)
+                                    .collect(Collectors.joining("\n  ")))
+                    .suggest(obstacles.getFirst().suggestions().toArray(String[]::new));
         }
         topics.stream().filter(TopicPlan::isWritten).forEach(topic -> {
             configs.noteExpiry(topic);
             if (topic.gap() > 0) {
-                notes.add(Finding.note("offset-gap", "", "New records start " + BackupChooser.count(topic.gap(), "offset")
-                        + " after the restored ones, so that none gets the offset of a lost record."));
+                notes.add(Finding.note(
+                        "offset-gap",
+                        "",
+                        "New records start " + BackupChooser.count(topic.gap(), "offset")
+                                + " after the restored ones, so that none gets the offset of a lost record."));
             }
             if (topic.isTiered()
                     && !input.isFolder()
                     && !input.backup().getCopiesTieredRecords()
                     && !request.isForLaterRecords()) {
-                notes.add(Finding.note("later-records", "", "Tiering may have uploaded later records.", "Restore them under another name, one topic at a time, from the backup of "
- + input.source().listed().time() + " in generation " + input.source().directory().generation() + ".", "laterRecords"));
+                notes.add(Finding.note(
+                        "later-records",
+                        "",
+                        "Tiering may have uploaded later records.",
+                        "Restore them under another name, one topic at a time, from the backup of "
+                                + input.source().listed().time() + " in generation "
+                                + input.source().directory().generation() + ".",
+                        "laterRecords"));
             }
             if (topic.isTiered()
                     && !input.isFolder()
                     && topic.logs().stream().anyMatch(log -> log.getTiered().getObjectsCount() > 0)) {
-                notes.add(Finding.note("source-needed", "", "Tiered records are copied in the background.", "Keep the source until 'jofka tier adopt' says that it is not needed."));
+                notes.add(Finding.note(
+                        "source-needed",
+                        "",
+                        "Tiered records are copied in the background.",
+                        "Keep the source until 'jofka tier adopt' says that it is not needed."));
             }
         });
         return List.copyOf(topics);
@@ -139,10 +154,15 @@ final class TopicPlanner {
                                         0)),
                                 () -> gone.add(name)));
         if (topics.isEmpty() && !gone.isEmpty()) {
-            throw BackupContext.rejection("Topic " + gone.getFirst()
-                    + " was deleted after the backup. Restore the topic, which includes its groups and queues.", "topics");
+            throw BackupContext.rejection(
+                    "Topic " + gone.getFirst()
+                            + " was deleted after the backup. Restore the topic, which includes its groups and queues.",
+                    "topics");
         }
-        gone.forEach(name -> notes.add(Finding.note("offsets-not-restored", name, "The offsets in topic " + name + " are not restored, because it was deleted after the backup.")));
+        gone.forEach(name -> notes.add(Finding.note(
+                "offsets-not-restored",
+                name,
+                "The offsets in topic " + name + " are not restored, because it was deleted after the backup.")));
         return List.copyOf(topics);
     }
 
@@ -163,7 +183,11 @@ final class TopicPlanner {
         ManifestChoice.Choice newest =
                 ManifestChoice.of(input.source().directory().store(), pointer).join();
         newest.damage().forEach(message -> damage.add(SourceBackup.unreadable(saved, message)));
-        notes.add(Finding.note("later-records-only", "", "These are the records that were uploaded after the backup, without their new schemas. Transactions may be incomplete."));
+        notes.add(
+                Finding.note(
+                        "later-records-only",
+                        "",
+                        "These are the records that were uploaded after the backup, without their new schemas. Transactions may be incomplete."));
         long start = Math.max(saved.getEndOffset(), newest.log().logStart());
         long end = Math.max(start, newest.log().remoteEnd());
         return saved.toBuilder()
@@ -198,7 +222,8 @@ final class TopicPlanner {
         if (target.action() == TopicPlan.Action.KEEP) {
             TopicImage topic = existing.orElseThrow();
             if (!isRepeated) {
-                notes.add(Finding.note("topic-unchanged", name, "Topic " + name + " already has these records, and stays as it is."));
+                notes.add(Finding.note(
+                        "topic-unchanged", name, "Topic " + name + " already has these records, and stays as it is."));
             }
             return new TopicPlan(
                     saved,
@@ -249,9 +274,13 @@ final class TopicPlanner {
         }
         String advice = " Delete it, or restore it under another name.";
         if (topic.partitions().size() != logs.size()) {
-            throw BackupContext.rejection("Topic " + topic.name() + " exists with "
-                    + BackupChooser.count(topic.partitions().size(), "partition") + "; the backup has " + logs.size()
-                    + "." + advice, "newName", "prefix");
+            throw BackupContext.rejection(
+                    "Topic " + topic.name() + " exists with "
+                            + BackupChooser.count(topic.partitions().size(), "partition") + "; the backup has "
+                            + logs.size()
+                            + "." + advice,
+                    "newName",
+                    "prefix");
         }
         boolean lacksRecords = false;
         boolean isEmpty = true;
@@ -263,7 +292,9 @@ final class TopicPlanner {
             }
             if (existing.start() > log.getStartOffset() || !existing.isBeginningOf(input.source(), log)) {
                 throw BackupContext.rejection(
-                        "Topic " + topic.name() + " exists and has other records than the backup." + advice, "newName", "prefix");
+                        "Topic " + topic.name() + " exists and has other records than the backup." + advice,
+                        "newName",
+                        "prefix");
             }
             lacksRecords |= existing.end() < log.getEndOffset();
             isEmpty &= existing.end() == 0;
@@ -289,7 +320,10 @@ final class TopicPlanner {
         int brokers =
                 (int) own.nodes().stream().filter(NodeImage::takesReplicas).count();
         if (request.spec().replicas() == null && before > brokers) {
-            notes.add(Finding.note("fewer-replicas", name, "Topic " + name + " had " + before + " replicas; the brokers suffice for " + brokers + "."));
+            notes.add(Finding.note(
+                    "fewer-replicas",
+                    name,
+                    "Topic " + name + " had " + before + " replicas; the brokers suffice for " + brokers + "."));
         }
         return Objects.requireNonNullElse(request.spec().replicas(), Math.clamp(before, 1, Math.max(1, brokers)));
     }

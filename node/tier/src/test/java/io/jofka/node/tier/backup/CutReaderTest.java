@@ -1,12 +1,12 @@
 package io.jofka.node.tier.backup;
 
-import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.BatchBuilder;
-import io.jofka.api.batch.ControlRecord;
-import io.jofka.api.batch.Compression;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.ControlRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

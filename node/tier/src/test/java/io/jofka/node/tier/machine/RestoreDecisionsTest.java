@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoreDecisionsTest {
     private static final UUID ID = new UUID(77, 77);
 
-    private final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(2);
+    private final MachineFixture cluster = new MachineFixture(new RestoreDecisions()).nodes(2);
 
     private Outcome<Long> restore(long revision) {
         return cluster.run(new MetadataCommand.Restore(

@@ -1,12 +1,12 @@
 package io.jofka.node.tier.restore;
 
-import io.jofka.api.model.Finding;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.jofka.api.model.Finding;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.AclRule;

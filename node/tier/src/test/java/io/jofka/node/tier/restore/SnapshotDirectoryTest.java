@@ -9,6 +9,7 @@ import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.proto.LatestSnapshot;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.store.SimulatedStore;
+import io.jofka.node.tier.StoredRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,9 +62,8 @@ class SnapshotDirectoryTest {
 
     @Test
     void theRevisionIsNoSnapshot() {
-        directory.saveRevision(7);
-
-        assertThat(directory.revision(), is(7L));
+        new StoredRevision(store, "g").save(7);
+        assertThat(new StoredRevision(store, "g").read(), is(7L));
         assertThat(directory.entries(""), hasSize(5));
     }
 

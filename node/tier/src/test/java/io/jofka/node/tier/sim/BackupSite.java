@@ -32,6 +32,7 @@ import io.jofka.node.sim.SimulatedSeed;
 import io.jofka.node.tier.backup.BackupContext;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
+import io.jofka.node.tier.machine.RestoreDecisions;
 import io.jofka.node.tier.machine.TierRules;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.restore.BackupCatalog;
@@ -72,7 +73,7 @@ final class BackupSite implements MetadataImages, Network {
                             TestMetadata.unused(ReplicaDescriptions.class)),
                     TestPlatform.producerIds(0));
 
-    final MachineFixture metadata = new MachineFixture(new TierRules());
+    final MachineFixture metadata = new MachineFixture(new TierRules(), new RestoreDecisions());
     final ModelProgress progress;
     final BackupContext cluster;
     final LeasedStore store;

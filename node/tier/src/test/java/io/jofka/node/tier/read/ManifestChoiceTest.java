@@ -1,4 +1,4 @@
-package io.jofka.node.tier.restore;
+package io.jofka.node.tier.read;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;

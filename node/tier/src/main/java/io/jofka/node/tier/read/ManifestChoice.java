@@ -1,4 +1,4 @@
-package io.jofka.node.tier.restore;
+package io.jofka.node.tier.read;
 
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.RemoteLog.ManifestRef;
