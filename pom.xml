@@ -43,6 +43,7 @@
     <module>node/transactions</module>
     <module>node/queues</module>
     <module>node/tier</module>
+    <module>node/backup</module>
     <module>node/links</module>
     <module>node/observe</module>
     <module>node</module>

@@ -18,6 +18,7 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-transactions</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-queues</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-tier</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-backup</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-links</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-observe</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-web-console</artifactId><scope>runtime</scope></dependency>

@@ -6,11 +6,9 @@
   <parent><groupId>io.jofka</groupId><artifactId>jofka-node-parent</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../parent</relativePath></parent>
   <artifactId>jofka-node-tier</artifactId>
   <name>Jofka node: tier</name>
-  <description>Tiered storage in an S3-compatible bucket or a folder, and restoring a cluster from it.</description>
+  <description>Tiered storage in an S3-compatible bucket or a folder.</description>
   <dependencies>
-    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-queues</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-transactions</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${version.awssdk}</version>
       <exclusions>
@@ -59,7 +57,6 @@
         <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-cluster</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-broker</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-records</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -54,6 +54,7 @@ final class LayersTest {
             "queues.machine",
             "links.machine",
             "tier.machine",
+            "backup.machine",
             "registry.machine");
 
     private static final String[] EDGES = packages(

@@ -8,6 +8,9 @@ package io.jofka.api.batch;
  *     {@link #FREE_BYTES}, since small batches of similar records compress very well
  */
 public record InflationLimits(long maxInflatedBytes, int maxRatio) {
+    /** For stored batches, which a node has checked when they were produced. */
+    public static final InflationLimits ANY_SIZE = new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE);
+
     /** Number of inflated bytes that are allowed whatever the ratio, but not beyond {@code maxInflatedBytes}. */
     public static final int FREE_BYTES = 1 << 20;
 

@@ -18,7 +18,7 @@ final class Features {
             io.jofka.node.registry.Registry.TYPE,
             io.jofka.node.proxy.RestProxy.TYPE,
             io.jofka.node.tier.Tier.TYPE,
-            io.jofka.node.tier.BackupFeature.TYPE,
+            io.jofka.node.backup.BackupFeature.TYPE,
             io.jofka.node.links.Links.TYPE);
 
     static final List<FeatureRules> RULES = ALL.stream().map(FeatureType::rules).toList();

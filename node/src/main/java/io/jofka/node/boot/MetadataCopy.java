@@ -1,12 +1,12 @@
 package io.jofka.node.boot;
 
 import com.google.protobuf.ByteString;
+import io.jofka.node.backup.save.SavedImages;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.format.Frame;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.backup.BackupSettings;
 import io.jofka.node.boot.ShutdownSequence.Component;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.tier.BackupSettings;
 import io.jofka.node.tier.TierSettings;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

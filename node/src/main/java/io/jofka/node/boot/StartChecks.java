@@ -1,10 +1,10 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.backup.BackupSettings;
 import io.jofka.node.balance.BalanceConfig;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.tier.BackupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

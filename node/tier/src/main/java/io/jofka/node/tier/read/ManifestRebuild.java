@@ -2,8 +2,8 @@ package io.jofka.node.tier.read;
 
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.metadata.RemoteLog;
-import io.jofka.node.tier.backup.CutReader;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
@@ -125,7 +125,7 @@ final class ManifestRebuild {
                 block.getPosition(),
                 block.getBytes(),
                 bytes -> Frame.verified(key.toString(), bytes, block.getCrc()));
-        for (BatchReader batch : BatchSequence.of(batches, CutReader.ANY_SIZE)) {
+        for (BatchReader batch : BatchSequence.of(batches, InflationLimits.ANY_SIZE)) {
             epochs.merge(batch.header().leaderEpoch(), offset, Math::min);
             offset = batch.header().nextOffset();
         }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.backup.sim;
+
+import org.jspecify.annotations.NullMarked;

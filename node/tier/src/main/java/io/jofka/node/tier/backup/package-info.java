@@ -1,5 +1,0 @@
-/** Backups: {@code Cuts} finds a consistent state, and {@code BackupRun} saves it to a {@code BackupStore}. */
-@NullMarked
-package io.jofka.node.tier.backup;
-
-import org.jspecify.annotations.NullMarked;

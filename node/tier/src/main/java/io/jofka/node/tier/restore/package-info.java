@@ -1,5 +1,0 @@
-/** Restores a cluster or single topics from a store. Start with {@code Restores}. */
-@NullMarked
-package io.jofka.node.tier.restore;
-
-import org.jspecify.annotations.NullMarked;

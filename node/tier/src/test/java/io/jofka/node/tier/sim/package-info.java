@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.tier.sim;
-
-import org.jspecify.annotations.NullMarked;
