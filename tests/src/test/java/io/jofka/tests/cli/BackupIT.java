@@ -351,6 +351,9 @@ class BackupIT {
 
             shell = new Shell(fresh, folder);
             assertThat(
+                    shell.run("jofka restore --source saved --dry-run -o json").orFail(),
+                    stringContainsInOrder("\"code\":\"access-not-restored\"", "\"suggestions\":[\"access\"]"));
+            assertThat(
                     shell.run("jofka restore saved").orFail(),
                     allOf(
                             containsString("Topics keep the old default retention.ms=-1"),

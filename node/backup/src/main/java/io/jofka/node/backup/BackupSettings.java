@@ -13,7 +13,6 @@ import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.TierSettings;
 import io.jofka.node.tier.store.BlockingStore;
-import java.net.URL;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

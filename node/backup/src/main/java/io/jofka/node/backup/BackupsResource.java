@@ -56,9 +56,7 @@ public final class BackupsResource {
 
     @Inject
     BackupsResource(Platform platform, Backups backups, BackupCatalog catalog, Restores restores, Transfers transfers) {
-
         this.audit = new ChangeAudit(platform.security().audit());
-
         this.backups = backups;
         this.catalog = catalog;
         this.restores = restores;

@@ -44,7 +44,7 @@ record AccessPlan(List<UserChange> users, List<AclRule> acls, List<QuotaChange> 
             }
             return new AccessPlan(List.of(), List.of(), List.of());
         } else if (input.backup().getLacksAccess()) {
-            throw BackupContext.rejection("The backup has no users, ACLs and quotas. ");
+            throw BackupContext.rejection("The backup has no users, ACLs and quotas.");
         }
         CallerAccess caller = CallerAccess.current();
         caller.require(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER.name());

@@ -77,19 +77,11 @@ final class RestoreRun {
                             Fault.OUTCOME_UNKNOWN,
                             "The store failed: " + Throwables.getRootCause(e).getMessage() + ".");
             // the next attempt cannot tell which users and ACLs were replaced
-            throw new ProblemException(
-                            Fault.OUTCOME_UNKNOWN,
-                            why.detail() + " The restore is unfinished; repeat it to continue."
-                                    + (input.request().isCluster()
-                                            ? " When it has finished: "
-                                                    + String.join(
-                                                            " ",
-                                                            Finding.texts(
-                                                                    plan.findings()
-                                                                            .notes(),
-                                                                    false))
-                                            : ""))
-                    .suggest(why.suggestions().toArray(String[]::new));
+            String afterwards = input.request().isCluster()
+                    ? " When it has finished: " + String.join(" ", Finding.texts(plan.findings().notes(), false))
+                    : "";
+            String detail = why.detail() + " The restore is unfinished; repeat it to continue." + afterwards;
+            throw new ProblemException(Fault.OUTCOME_UNKNOWN, detail).suggest(why.suggestions().toArray(String[]::new));
         }
         return plan.report(notes, damage);
     }

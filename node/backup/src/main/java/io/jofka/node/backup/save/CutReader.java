@@ -1,9 +1,9 @@
 package io.jofka.node.backup.save;
 
+import java.util.function.Consumer;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.ControlRecord;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,13 +23,9 @@ public final class CutReader {
     @FunctionalInterface
     public interface Source {
         /** @param committed whether to leave out aborted transactions; otherwise the page must have the markers */
-        Page read(long offset, boolean committed) throws IOException;
+        Page read(long offset, boolean committed);
     }
 
-    @FunctionalInterface
-    public interface Sink {
-        void add(BatchReader batch) throws IOException;
-    }
 
     private final Source source;
     private boolean hasMissed;
@@ -44,16 +40,16 @@ public final class CutReader {
     }
 
     /** Reads up to the last stable offset of the cut. These batches also belong to every later cut. */
-    public void readStable(long from, long stableOffset, Sink sink) throws IOException {
+    public void readStable(long from, long stableOffset, Consumer<BatchReader> sink) {
         scan(from, stableOffset, true, batch -> {
             if (hasRecords(batch.header())) {
-                sink.add(batch);
+                sink.accept(batch);
             }
         });
     }
 
     /** Reads the rest of the cut. */
-    public void readUnstable(long stableOffset, long endOffset, Sink sink) throws IOException {
+    public void readUnstable(long stableOffset, long endOffset, Consumer<BatchReader> sink) {
         Map<Long, Long> openSince = new HashMap<>();
         Set<Long> excludedStarts = new HashSet<>();
         scan(stableOffset, endOffset, false, batch -> {
@@ -74,18 +70,18 @@ public final class CutReader {
             } else if (excludedStarts.contains(header.baseOffset())) {
                 excluded.add(header.producerId());
             } else if (hasRecords(header) && !(header.isTransactional() && excluded.contains(header.producerId()))) {
-                sink.add(batch);
+                sink.accept(batch);
             }
         });
     }
 
-    private void scan(long from, long to, boolean committed, Sink sink) throws IOException {
+    private void scan(long from, long to, boolean committed, Consumer<BatchReader> sink) {
         for (long next = from; next < to; ) {
             Page page = source.read(next, committed);
             hasMissed |= page.isDeleted();
             for (BatchReader batch : page.batches()) {
                 if (batch.header().nextOffset() > next && batch.header().baseOffset() < to) {
-                    sink.add(batch);
+                    sink.accept(batch);
                 }
             }
             next = page.nextOffset();

@@ -16,8 +16,6 @@ import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.Manifest;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
@@ -132,19 +130,15 @@ final class LogCopy {
         saved.setComparedMs(
                 comparesAll || earlier.getComparedMs() == 0 ? (topic.compact() ? nowMs : 0) : earlier.getComparedMs());
         currentChunk.setBaseOffset(first);
-        try {
-            reader.readStable(addEarlier(reusable, first, comparesAll), saved.getStableOffset(), this::add);
-            flush(Chunk.getDefaultInstance(), true);
-            reader.readUnstable(saved.getStableOffset(), saved.getEndOffset(), this::add);
-            flush(Chunk.getDefaultInstance(), true);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        reader.readStable(addEarlier(reusable, first, comparesAll), saved.getStableOffset(), this::add);
+        flush(Chunk.getDefaultInstance(), true);
+        reader.readUnstable(saved.getStableOffset(), saved.getEndOffset(), this::add);
+        flush(Chunk.getDefaultInstance(), true);
         return saved.build();
     }
 
     /** Returns the first offset that the chunks lack. Replaced ones are joined with each other, and the last with the new records. */
-    private long addEarlier(List<Chunk> chunks, long first, boolean comparesAll) throws IOException {
+    private long addEarlier(List<Chunk> chunks, long first, boolean comparesAll) {
         long from = first;
         for (int i = 0; i < chunks.size(); i++) {
             Chunk chunk = chunks.get(i);

@@ -8,7 +8,6 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.batch.InflationLimits;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ class CutReaderTest {
     /** Interleaves the transactions of three producers, which keep their epochs, with plain records, and cuts at each offset. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aCutHasExactlyTheRecordsThatWereCommittedBeforeItsEnd(long seed) throws IOException {
+    void aCutHasExactlyTheRecordsThatWereCommittedBeforeItsEnd(long seed) {
         Random random = new Random(seed);
         List<BatchReader> log = new ArrayList<>();
         Map<Integer, List<Long>> open = new HashMap<>();
@@ -63,7 +62,7 @@ class CutReaderTest {
     }
 
     @Test
-    void deletedRecordsAreNoticed() throws IOException {
+    void deletedRecordsAreNoticed() {
         CutReader reader = new CutReader((offset, isCommitted) -> new CutReader.Page(List.of(), 9, true));
 
         reader.readStable(0, 5, batch -> {});

@@ -1,4 +1,4 @@
-/** The controller's decisions on tiered topics . Pure. Start with {@code TierRules}. */
+/** The controller's decisions on tiered topics. Pure. Start with {@code TierRules}. */
 @NullMarked
 package io.jofka.node.tier.machine;
 
