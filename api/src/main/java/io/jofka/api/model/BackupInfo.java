@@ -30,18 +30,4 @@ public record BackupInfo(
         List<String> notes,
         List<Finding> findings,
         @Nullable String cluster,
-        @Nullable Long records) {
-    /** Without the cluster and the number of records. */
-    public BackupInfo(
-            String generation,
-            Instant createdAt,
-            boolean scheduled,
-            String state,
-            int topics,
-            long bytes,
-            long addedBytes,
-            List<String> damage,
-            List<String> notes) {
-        this(generation, createdAt, scheduled, state, topics, bytes, addedBytes, damage, notes, null, null);
-    }
-}
+        @Nullable Long records) {}

@@ -38,32 +38,4 @@ public record BackupRestoreSpec(
         @Nullable String prefix,
         @Nullable Integer replicas,
         @Nullable Boolean withoutSchemas,
-        @Nullable Boolean resumeQueues) {
-    /** For topics or the whole cluster. */
-    public BackupRestoreSpec(
-            @Nullable BackupChoice backup,
-            @Nullable List<String> topics,
-            @Nullable String newName,
-            @Nullable Map<String, String> configs,
-            @Nullable Boolean withoutGroups,
-            @Nullable Long offsetGap,
-            @Nullable Boolean acceptLoss,
-            @Nullable Boolean laterRecords) {
-        this(
-                backup,
-                topics,
-                newName,
-                configs,
-                withoutGroups,
-                offsetGap,
-                acceptLoss,
-                laterRecords,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
-    }
-}
+        @Nullable Boolean resumeQueues) {}

@@ -16,15 +16,4 @@ public record LinkInfo(
         List<LinkedTopic> topics,
         boolean finished,
         List<String> changes,
-        List<Finding> findings) {
-    /** Without changes and findings. */
-    public LinkInfo(
-            LinkSpec spec,
-            String sourceClusterId,
-            boolean paused,
-            List<LinkedTopic> topics,
-            List<String> errors,
-            List<String> notes) {
-        this(spec, sourceClusterId, paused, topics, errors, notes, null, null, null);
-    }
-}
+        List<Finding> findings) {}

@@ -17,14 +17,4 @@ public record LinkPatch(
         @Nullable Boolean registry,
         @Nullable Long bytesPerSecond,
         @Nullable String purpose,
-        @Nullable List<String> exclude) {
-    /** Keeps the purpose and the excluded topics. */
-    public LinkPatch(
-            @Nullable Boolean paused,
-            @Nullable List<String> topics,
-            @Nullable List<String> groups,
-            @Nullable Boolean registry,
-            @Nullable Long bytesPerSecond) {
-        this(paused, topics, groups, registry, bytesPerSecond, null, null);
-    }
-}
+        @Nullable List<String> exclude) {}

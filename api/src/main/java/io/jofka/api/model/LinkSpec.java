@@ -32,18 +32,4 @@ public record LinkSpec(
         @Nullable Map<String, String> configs,
         @Nullable String purpose,
         @Nullable List<String> exclude,
-        @Nullable Boolean discard) {
-    /** For a migration that leaves out nothing. */
-    public LinkSpec(
-            String name,
-            List<String> topics,
-            @Nullable List<String> groups,
-            @Nullable Boolean registry,
-            @Nullable Boolean acls,
-            @Nullable Boolean adopt,
-            @Nullable Long bytesPerSecond,
-            @Nullable Integer replicationFactor,
-            @Nullable Map<String, String> configs) {
-        this(name, topics, groups, registry, acls, adopt, bytesPerSecond, replicationFactor, configs, null, null, null);
-    }
-}
+        @Nullable Boolean discard) {}

@@ -19,15 +19,4 @@ public record LinkedTopic(
         @Nullable Long lag,
         @Nullable Instant completeUntil,
         @Nullable String detail,
-        @Nullable String sourceOnly) {
-    /** For a topic that lacks no records after a promotion. */
-    public LinkedTopic(
-            String name,
-            String state,
-            int partitions,
-            @Nullable Long lag,
-            @Nullable Instant completeUntil,
-            @Nullable String detail) {
-        this(name, state, partitions, lag, completeUntil, detail, null);
-    }
-}
+        @Nullable String sourceOnly) {}

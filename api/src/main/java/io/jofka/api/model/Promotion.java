@@ -8,9 +8,4 @@ import java.util.List;
  * @param changes what it has changed, or would change
  * @param findings errors, which only a dry run has, say what a promotion would wait for; notes say what does not move, or is lost
  */
-public record Promotion(List<LinkedTopic> topics, List<String> changes, List<Finding> findings) {
-    /** Without changes and findings. */
-    public Promotion(List<LinkedTopic> topics, List<String> obstacles, List<String> notes) {
-        this(topics, obstacles, notes, null, null);
-    }
-}
+public record Promotion(List<LinkedTopic> topics, List<String> changes, List<Finding> findings) {}

@@ -15,9 +15,4 @@ public record PromotionSpec(
         @Nullable @RejectsNull List<String> topics,
         @Nullable @RejectsNull List<String> groups,
         @Nullable Boolean acceptLoss,
-        @Nullable Boolean rehearsal) {
-    /** For a promotion that is no rehearsal. */
-    public PromotionSpec(@Nullable List<String> topics, @Nullable List<String> groups, @Nullable Boolean acceptLoss) {
-        this(topics, groups, acceptLoss, null);
-    }
-}
+        @Nullable Boolean rehearsal) {}

@@ -20,17 +20,4 @@ public record RestoreReport(
         List<String> damage,
         List<String> notes,
         List<Finding> findings,
-        BackupContent content) {
-    /** Without the content. */
-    public RestoreReport(
-            String generation,
-            Instant metadataSavedAt,
-            @Nullable Instant offsetsSavedAt,
-            int users,
-            int groups,
-            List<RestoredPartition> partitions,
-            List<String> damage,
-            List<String> notes) {
-        this(generation, metadataSavedAt, offsetsSavedAt, users, groups, partitions, damage, notes, null);
-    }
-}
+        BackupContent content) {}

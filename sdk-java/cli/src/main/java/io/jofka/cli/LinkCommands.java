@@ -175,12 +175,12 @@ final class LinkCommands {
 
     @Command(description = "Stop copying until the link is resumed.")
     void pause(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(true, null, null, null, null)));
+        show(links().update(name, new LinkPatch(true, null, null, null, null, null, null)));
     }
 
     @Command(description = "Continue a paused or finished link, and compare its stopped copies with the source again.")
     void resume(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(false, null, null, null, null)));
+        show(links().update(name, new LinkPatch(false, null, null, null, null, null, null)));
     }
 
     @Command(description = "Make copies writable, once they equal the source. Stop the clients of the source first.")

@@ -84,7 +84,7 @@ record ClusterSettings(RestoreChecks checks, List<Finding> notes) {
                 .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
                 .forEach(key -> notes.add(Finding.note(
                         "node-settings-not-restored",
-                        NamedConfigs.owner(key),
+                        NamedConfigs.owner(key).toString(),
                         "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new.")));
         saved.topics().stream()
                 .filter(topic -> !BalanceState.pins(saved, topic.id()).isEmpty())

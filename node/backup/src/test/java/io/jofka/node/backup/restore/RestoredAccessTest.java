@@ -89,7 +89,7 @@ class RestoredAccessTest {
     @Test
     void otherSuperUsersAreReported() {
         assertThat(
-                RestoredAccess.superUserNotes(List.of("User:a", "User:b"), List.of("User:b", "User:c")),
+                Finding.texts(RestoredAccess.superUserNotes(List.of("User:a", "User:b"), List.of("User:b", "User:c")), false),
                 contains(startsWith("User:a is no longer"), startsWith("User:c is now")));
     }
 }
