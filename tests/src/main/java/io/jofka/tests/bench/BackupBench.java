@@ -88,7 +88,9 @@ public final class BackupBench {
                 timed("restore_until_served", () -> {
                     client.admin()
                             .backups()
-                            .restore(new BackupRestoreSpec(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null));
+                            .restore(new BackupRestoreSpec(
+                                    null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+                                    null));
                     node.api()
                             .get("/topics/history/partitions/0/records?offset=0&maxRecords=1")
                             .orFail();

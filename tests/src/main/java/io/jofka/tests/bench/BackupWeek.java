@@ -60,7 +60,8 @@ final class BackupWeek {
         try (NodeProcess node = start();
                 JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             BackupChoice choice = new BackupChoice(null, made.getLast().generation(), null);
-            var spec = new BackupRestoreSpec(choice, List.of(TOPIC), null, null, null, 0L, null, null, null, null, null, null, null, null, null);
+            var spec = new BackupRestoreSpec(
+                    choice, List.of(TOPIC), null, null, null, 0L, null, null, null, null, null, null, null, null, null);
             timed("restore", () -> client.admin().backups().restore(spec));
             long records = node.api()
                     .delete("/topics/" + TOPIC + "?dryRun=true")

@@ -108,7 +108,14 @@ class ApplicationRestoreIT {
                                     null,
                                     null,
                                     null,
-                                    null, null, null, null, null, null, null, null));
+                                    null,
+                                    null,
+                                    null,
+                                    null,
+                                    null,
+                                    null,
+                                    null,
+                                    null));
                     try (Applications again = new Applications(
                             List.of(node.rest()), node.kafka(), folder.resolve("after-" + backup.getValue()))) {
                         assertCounts(again);

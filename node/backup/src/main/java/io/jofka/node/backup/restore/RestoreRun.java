@@ -78,10 +78,12 @@ final class RestoreRun {
                             "The store failed: " + Throwables.getRootCause(e).getMessage() + ".");
             // the next attempt cannot tell which users and ACLs were replaced
             String afterwards = input.request().isCluster()
-                    ? " When it has finished: " + String.join(" ", Finding.texts(plan.findings().notes(), false))
+                    ? " When it has finished: "
+                            + String.join(" ", Finding.texts(plan.findings().notes(), false))
                     : "";
             String detail = why.detail() + " The restore is unfinished; repeat it to continue." + afterwards;
-            throw new ProblemException(Fault.OUTCOME_UNKNOWN, detail).suggest(why.suggestions().toArray(String[]::new));
+            throw new ProblemException(Fault.OUTCOME_UNKNOWN, detail)
+                    .suggest(why.suggestions().toArray(String[]::new));
         }
         return plan.report(notes, damage);
     }

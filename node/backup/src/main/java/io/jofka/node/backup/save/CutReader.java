@@ -1,6 +1,5 @@
 package io.jofka.node.backup.save;
 
-import java.util.function.Consumer;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.ControlRecord;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Reads the batches of a partition that were committed at the cut of a backup. It does not wait for transactions: those
@@ -25,7 +25,6 @@ public final class CutReader {
         /** @param committed whether to leave out aborted transactions; otherwise the page must have the markers */
         Page read(long offset, boolean committed);
     }
-
 
     private final Source source;
     private boolean hasMissed;

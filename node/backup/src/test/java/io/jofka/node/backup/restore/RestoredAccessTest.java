@@ -89,7 +89,8 @@ class RestoredAccessTest {
     @Test
     void otherSuperUsersAreReported() {
         assertThat(
-                Finding.texts(RestoredAccess.superUserNotes(List.of("User:a", "User:b"), List.of("User:b", "User:c")), false),
+                Finding.texts(
+                        RestoredAccess.superUserNotes(List.of("User:a", "User:b"), List.of("User:b", "User:c")), false),
                 contains(startsWith("User:a is no longer"), startsWith("User:c is now")));
     }
 }

@@ -94,7 +94,21 @@ class BackupUpkeepSim {
         restored.connectToStore();
         RestoreSources sources = new RestoreSources(new LinkedHashMap<>(Map.of("s3://bucket", world.store)));
         var spec = new BackupRestoreSpec(
-                new BackupChoice(null, site.generation(), null), null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+                new BackupChoice(null, site.generation(), null),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         OpenAccess.run(() -> new Restores(restored.catalog(sources), restored.store, (_, _) -> {})
                 .restore(RestoreRequest.of(spec, false)));
         return restored;

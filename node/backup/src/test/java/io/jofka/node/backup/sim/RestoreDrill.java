@@ -99,7 +99,21 @@ final class RestoreDrill {
         repeat(() -> assertThat(
                 "invariant 4: damage", site.catalog(sources).verify(choice).damage(), empty()));
         var spec = new BackupRestoreSpec(
-                choice, null, null, null, null, world.bug == BackupBug.NO_GAP ? Long.valueOf(0L) : null, null, null, null, null, null, null, null, null, null);
+                choice,
+                null,
+                null,
+                null,
+                null,
+                world.bug == BackupBug.NO_GAP ? Long.valueOf(0L) : null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         repeat(() -> restores.restore(RestoreRequest.of(spec, false))
                 .partitions()
                 .forEach(one -> ends.put(one.topic(), one.endOffset())));

@@ -50,7 +50,9 @@ record LinkViews(LinkContext context, LinkRow link) {
     /** From the metadata alone. */
     LinkInfo stored(Report report) {
         SortedMap<String, LinkedTopic> topics = storedTopics(Map.of());
-        skipped().forEach((name, count) -> topics.put(name, new LinkedTopic(name, "skipped", count, null, null, null, null)));
+        skipped()
+                .forEach((name, count) ->
+                        topics.put(name, new LinkedTopic(name, "skipped", count, null, null, null, null)));
         return info(topics.values(), report);
     }
 
@@ -79,7 +81,8 @@ record LinkViews(LinkContext context, LinkRow link) {
             String detail = plan.adopted().containsKey(topic) ? "It exists here, and becomes read-only." : null;
             Long lag = source.lag(topic, 0, Map.of()).orElse(null);
             topics.put(
-                    topic.name(), new LinkedTopic(topic.name(), "planned", topic.partitionCount(), lag, null, detail, null));
+                    topic.name(),
+                    new LinkedTopic(topic.name(), "planned", topic.partitionCount(), lag, null, detail, null));
         }
         boolean hasPromoted = LinkRows.hasPromoted(image, link.getName());
         plan.skipped().forEach((name, reason) -> {
@@ -164,7 +167,9 @@ record LinkViews(LinkContext context, LinkRow link) {
                 Instant complete = completeMs == 0 ? null : Instant.ofEpochMilli(completeMs);
                 String detail = Strings.emptyToNull(row.getDetail());
                 String state = TopicCopy.word(row);
-                topics.put(name, new LinkedTopic(name, state, row.getPartitions(), lags.get(name), complete, detail, null));
+                topics.put(
+                        name,
+                        new LinkedTopic(name, state, row.getPartitions(), lags.get(name), complete, detail, null));
             }
         });
         return topics;
