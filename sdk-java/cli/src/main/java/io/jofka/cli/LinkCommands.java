@@ -4,6 +4,7 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.Units;
+import io.jofka.api.model.Finding;
 import io.jofka.api.model.LinkInfo;
 import io.jofka.api.model.LinkPatch;
 import io.jofka.api.model.LinkSpec;
@@ -122,9 +123,9 @@ final class LinkCommands {
                                 "STATE",
                                 link -> link.paused()
                                         ? "paused"
-                                        : !link.errors().isEmpty()
+                                        : link.findings().stream().anyMatch(Finding::blocks)
                                                 ? "failing"
-                                                : Boolean.TRUE.equals(link.finished()) ? "finished" : "running"),
+                                                : link.finished() ? "finished" : "running"),
                         number("FOLLOWING", link -> count(link, "following")),
                         number("PROMOTED", link -> count(link, "promoted")),
                         number(
@@ -174,12 +175,12 @@ final class LinkCommands {
 
     @Command(description = "Stop copying until the link is resumed.")
     void pause(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(true, null, null, null, null)));
+        show(links().update(name, new LinkPatch(true, null, null, null, null, null, null)));
     }
 
     @Command(description = "Continue a paused or finished link, and compare its stopped copies with the source again.")
     void resume(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(false, null, null, null, null)));
+        show(links().update(name, new LinkPatch(false, null, null, null, null, null, null)));
     }
 
     @Command(description = "Make copies writable, once they equal the source. Stop the clients of the source first.")
@@ -224,9 +225,7 @@ final class LinkCommands {
         if (groups == null || main.out().json()) {
             show(promotion, promotion.topics());
         }
-        print("Change: ", promotion.changes());
-        print("Not ready: ", promotion.obstacles());
-        print("Note: ", promotion.notes());
+        print(promotion.changes(), promotion.findings(), "Not ready: ");
         main.out()
                 .printMessage(
                         dryRun
@@ -277,10 +276,10 @@ final class LinkCommands {
 
     private void show(LinkInfo link) {
         show(link, link.topics());
-        print("", link.paused() ? List.of("The link is paused.") : List.of());
-        print("Change: ", link.changes());
-        print("Error: ", link.errors());
-        print("Note: ", link.notes());
+        if (link.paused()) {
+            main.out().printMessage("The link is paused.");
+        }
+        print(link.changes(), link.findings(), "Error: ");
     }
 
     private void show(Record whole, List<LinkedTopic> topics) {
@@ -299,9 +298,9 @@ final class LinkCommands {
                         text("DETAIL", LinkedTopic::detail));
     }
 
-    private void print(String prefix, @Nullable List<String> sentences) {
-        Objects.requireNonNullElse(sentences, List.<String>of())
-                .forEach(sentence -> main.out().printMessage(prefix + sentence));
+    private void print(List<String> changes, List<Finding> findings, String errorPrefix) {
+        changes.forEach(change -> main.out().printMessage("Change: " + change));
+        main.suggestions().lines(findings, errorPrefix, "Note: ").forEach(main.out()::printMessage);
     }
 
     private LinkAdmin links() {

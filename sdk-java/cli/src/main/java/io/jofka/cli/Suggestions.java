@@ -1,6 +1,8 @@
 package io.jofka.cli;
 
 import io.jofka.api.fault.Problem;
+import io.jofka.api.model.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +23,8 @@ record Suggestions(CommandSpec command) {
             "valueMessage",
             "--message",
             "topics",
-            "--topic");
+            "--topic",
+ "configs", "--config", "newName", "--as", "withoutGroups", "--no-groups", "withoutSchemas", "--no-schemas", "withoutAccess", "--no-access");
 
     /** The detail of a problem, or the option and the rule for an invalid parameter, and then what the node suggests. */
     String explain(Problem problem) {
@@ -39,6 +42,13 @@ record Suggestions(CommandSpec command) {
         List<String> options =
                 suggestions.stream().flatMap(each -> option(each).stream()).toList();
         return options.isEmpty() ? "" : " Use " + String.join(" or ", options) + ".";
+    }
+
+    /** The findings with the options for their remedies, errors first. */
+    Stream<String> lines(List<Finding> findings, String errorPrefix, String notePrefix) {
+        return findings.stream()
+                .sorted(Comparator.comparing(Finding::blocks).reversed())
+                .map(one -> (one.blocks() ? errorPrefix : notePrefix) + one.text() + sentence(one.suggestions()));
     }
 
     /** For {@code dateOrder=dmy}, this is {@code --date-order dmy}, and for {@code quotes=false} {@code --no-quotes}. */

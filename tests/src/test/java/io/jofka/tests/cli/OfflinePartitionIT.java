@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.SharedCluster;
@@ -42,7 +43,7 @@ class OfflinePartitionIT {
                     containsString("Damage: Partition fragile-0"));
             assertThat(
                     shell.run("jofka restore all --topic sound --dry-run").orFail(),
-                    startsWith("Would restore 1 topic with 1 record"));
+                    stringContainsInOrder("Would restore", ": 1 topic with 1 record"));
             assertThat(
                     shell.run("jofka backup rest --topic sound").orFail(), startsWith("Saved 1 topic with 1 record"));
         } finally {

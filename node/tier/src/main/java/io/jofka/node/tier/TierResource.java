@@ -1,67 +1,27 @@
 package io.jofka.node.tier;
 
-import io.jofka.api.model.BackupChoice;
-import io.jofka.api.model.BackupRestoreSpec;
-import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.RestoreSpec;
-import io.jofka.api.model.TierGenerations;
 import io.jofka.api.model.TierStatus;
-import io.jofka.node.tier.restore.BackupCatalog;
-import io.jofka.node.tier.restore.Restores;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 
-/** The state of tiered storage, and the generations in the store. */
+/** The state of tiered storage. */
 @Singleton
 @Path("/tier")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TierResource {
     private final TierReport report;
-    private final BackupCatalog catalog;
-    private final Restores restores;
-    private final BackupsResource backups;
 
     @Inject
-    TierResource(TierReport report, BackupCatalog catalog, Restores restores, BackupsResource backups) {
+    TierResource(TierReport report) {
         this.report = report;
-        this.catalog = catalog;
-        this.restores = restores;
-        this.backups = backups;
     }
 
     @GET
     public TierStatus get() {
         return report.status();
-    }
-
-    @GET
-    @Path("/generations")
-    public TierGenerations generations() {
-        return new TierGenerations(BackupsResource.read(catalog::generations));
-    }
-
-    @POST
-    @Path("/restore")
-    @Consumes(MediaType.APPLICATION_JSON)
-    public RestoreReport restore(RestoreSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
-        BackupChoice newest = new BackupChoice(spec.url(), spec.generation(), null);
-        return backups.restore(
-                new BackupRestoreSpec(newest, null, null, null, null, null, spec.acceptLoss(), null), dryRun);
-    }
-
-    @POST
-    @Path("/adopt")
-    public Response adopt(@QueryParam("force") @DefaultValue("false") boolean force) {
-        var _ = backups.audited("adoptGenerations", "", restores::requireSourceUnneeded);
-        return Response.noContent().build();
     }
 }
