@@ -2,6 +2,7 @@ package io.jofka.node.groups.rest;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OffsetMove;
@@ -90,7 +91,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .sum();
         if (skipped > 0
                 && !Objects.requireNonNullElse(
-                        wanted.allowSkip(), wanted.to() == null || !OffsetSpec.isRelative(wanted.to()))) {
+                        wanted.allowSkip(), wanted.to() == null || !ParsedTime.isAgo(wanted.to()))) {
             throw BodyFields.invalid(
                             "/allowSkip",
                             "The group is further behind, so the reset would skip " + skipped + " unread record"

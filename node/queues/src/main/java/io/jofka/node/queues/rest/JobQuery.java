@@ -1,5 +1,6 @@
 package io.jofka.node.queues.rest;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.model.DeadRecords;
@@ -207,7 +208,7 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
     /** A time ago is rounded down, since the queue knows only minutes. */
     private long minuteMs(String name, @Nullable String text, long defaultMs) {
         long ms = timeMs(name, text, defaultMs);
-        return text != null && OffsetSpec.isRelative(text) ? ms / MINUTE_MS * MINUTE_MS : ms;
+        return text != null && ParsedTime.isAgo(text) ? ms / MINUTE_MS * MINUTE_MS : ms;
     }
 
     private long timeMs(String name, @Nullable String text, long defaultMs) {

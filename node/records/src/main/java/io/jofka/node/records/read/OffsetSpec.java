@@ -1,6 +1,6 @@
 package io.jofka.node.records.read;
 
-import io.jofka.api.Units;
+import io.jofka.api.ParsedTime;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
@@ -10,7 +10,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -22,9 +21,6 @@ public sealed interface OffsetSpec {
     int BEFORE_ALL_EPOCHS = -1;
 
     Pattern BLANK_OFFSET = Pattern.compile("(?<=T[0-9:.]{5,30}) ([0-9]{2}:?[0-9]{2})$");
-
-    Pattern RELATIVE_TIME = Pattern.compile("-[0-9][0-9.]{0,20}[a-z]{1,7}");
-    Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
 
     /**
      * From this value (1973), a number can also be a time in milliseconds. It is treated as one if no partition has
@@ -109,20 +105,10 @@ public sealed interface OffsetSpec {
                                 + " or milliseconds since 1970."));
     }
 
-    /** Whether the text is a time relative to now, such as {@code -5m}. */
-    static boolean isRelative(String text) {
-        return RELATIVE_TIME.matcher(text).matches();
-    }
-
-    /** RFC 3339, a date for its start in UTC, or a duration before now such as {@code -5m}. */
     private static Optional<Long> timeMs(String text, long nowMs) {
         try {
-            if (isRelative(text)) {
-                return Optional.of(Math.max(0, nowMs - Units.durationMs(text.substring(1))));
-            }
-            return Optional.of(Instant.parse(DATE.matcher(text).matches() ? text + "T00:00:00Z" : text)
-                    .toEpochMilli());
-        } catch (DateTimeException | ArithmeticException | IllegalArgumentException notTime) {
+            return ParsedTime.instant(text, nowMs, null).map(Instant::toEpochMilli);
+        } catch (ArithmeticException tooLate) {
             return Optional.empty();
         }
     }

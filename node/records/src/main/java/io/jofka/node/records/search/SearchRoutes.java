@@ -2,6 +2,7 @@ package io.jofka.node.records.search;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.ParsedTime;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
@@ -87,7 +88,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
                 new TimeRange(cursor.numbers().getFirst(), cursor.numbers().getLast());
         if (params.has("order") && isNewest(params) != newest) {
             throw differsFromCursor("order");
-        } else if (params.text("to").filter(to -> !OffsetSpec.isRelative(to)).isPresent()
+        } else if (params.text("to").filter(to -> !ParsedTime.isAgo(to)).isPresent()
                 && toMs(params) != times.toMs()) {
             throw differsFromCursor("to");
         }
@@ -219,7 +220,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
 
     private long toMs(Parameters params) {
         String to = params.text("to").orElse("latest");
-        long restOfDayMs = to.matches("\\d{4}-\\d\\d-\\d\\d") ? TimeUnit.DAYS.toMillis(1) - 1 : 0;
+        long restOfDayMs = ParsedTime.isDate(to) ? TimeUnit.DAYS.toMillis(1) - 1 : 0;
         return to.equals("latest") ? Long.MAX_VALUE : OffsetSpec.time("to", to, nowMs()) + restOfDayMs;
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.node.rest.data.json;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -7,15 +8,11 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class TextValues {
     private static final Pattern NUMBER =
             Pattern.compile("-?(0|[1-9]\\d{0,1100}+)(\\.\\d{1,1100}+)?([eE][+-]?\\d{1,3})?");
-    private static final Pattern TIME = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\d(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)(Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
-    private static final Pattern TIME_OF_DAY = Pattern.compile("([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,9})?)?");
     private static final int DATE_LENGTH = 10;
 
     private static final int MAX_ZEROS = 30;
@@ -65,19 +59,7 @@ public final class TextValues {
 
     /** Null unless the text is a date or timestamp in ISO 8601. Without an offset, it is in UTC. */
     public static @Nullable Instant time(String text) {
-        if (text.length() < DATE_LENGTH || text.charAt(4) != '-') {
-            return null;
-        }
-        Matcher parts = TIME.matcher(text);
-        try {
-            return parts.matches()
-                    ? LocalDate.parse(text.substring(0, DATE_LENGTH))
-                            .atTime(parts.group(1) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(1)))
-                            .toInstant(parts.group(2) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(2)))
-                    : null;
-        } catch (DateTimeException noSuchTime) {
-            return null;
-        }
+        return text.length() < DATE_LENGTH || text.charAt(4) != '-' ? null : ParsedTime.iso(text).orElse(null);
     }
 
     /** For a text that has a {@link #time}. */
@@ -86,11 +68,7 @@ public final class TextValues {
     }
 
     public static @Nullable LocalTime timeOfDay(String text) {
-        return text.length() > 2
-                        && text.charAt(2) == ':'
-                        && TIME_OF_DAY.matcher(text).matches()
-                ? LocalTime.parse(text)
-                : null;
+        return text.length() > 2 && text.charAt(2) == ':' ? ParsedTime.timeOfDay(text).orElse(null) : null;
     }
 
     /** Whether a condition holds for the JSON with its literals expanded, or for JSON in its strings, as envelopes have it. */

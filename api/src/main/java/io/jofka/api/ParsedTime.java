@@ -1,12 +1,15 @@
-package io.jofka.node.records.files;
+package io.jofka.api;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -15,24 +18,23 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Reads dates and times as spreadsheets show them, such as 31.01.2026 and 1/31/2026 2:30 PM. */
-final class TimeCells {
+/**
+ * A date with an optional time, as programs, people and spreadsheets write it: 2026-01-31T08:00:00Z, 31.01.2026 or
+ * 1/31/2026 2:30 PM. Parameters, the command line, filters and files all read their times with this class.
+ *
+ * @param dates for each order with which the text has a valid one
+ * @param hasShortYear whether the year has two digits, so that its century is a guess
+ */
+public record ParsedTime(
+        Map<Order, LocalDate> dates, boolean hasShortYear, Optional<LocalTime> time, Optional<ZoneOffset> offset) {
     /** Of day, month and year. */
-    enum Order {
+    public enum Order {
         DMY,
         MDY,
         YMD
     }
-
-    /**
-     * The parts of a cell.
-     *
-     * @param dates for each order with which the cell has a valid one
-     * @param hasShortYear whether the year has two digits, so that its century is a guess
-     */
-    record Parts(
-            Map<Order, LocalDate> dates, boolean hasShortYear, Optional<LocalTime> time, Optional<ZoneOffset> offset) {}
 
     /** As spreadsheets do, two digits are a year from 1930 to 2029. */
     private static final int FIRST_SHORT_YEAR = 1930;
@@ -43,13 +45,54 @@ final class TimeCells {
     private static final Pattern TIME_OF_DAY = Pattern.compile(TIME, Pattern.CASE_INSENSITIVE);
     private static final Pattern DATE_AND_TIME = Pattern.compile(
             PART + "([-./,\\h]{1,2})" + PART + "[-./,\\h]{1,2}(\\d{1,4})\\.?(?:(?:T|,?\\h{1,2})" + TIME
-                    + "\\h?(?:Z|UTC|GMT)?(?<offset>(?<=[ZCT])|[-+]\\d\\d(?::?\\d\\d)?)?)?",
+                    + "\\h?(?:Z|UTC|GMT)?(?:(?<offset>(?<=[ZCT])|[-+]\\d\\d(?::?\\d\\d){0,2})(?:\\[[\\w/+:-]+])?)?)?",
             Pattern.CASE_INSENSITIVE);
+    private static final Pattern ISO = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
+    private static final Pattern AGO = Pattern.compile("-?(\\d[\\d.]{0,20} ?[a-z]{1,7})( ago)?");
 
-    private TimeCells() {}
+    /**
+     * Reads a time or a time ago, such as -5m, 1h or 2 days ago. Empty if the text is neither, or has several meanings.
+     *
+     * @param zone of a text without an offset. Without one, a date begins in UTC, and a time needs an offset
+     */
+    public static Optional<Instant> instant(String text, long nowMs, @Nullable ZoneId zone) {
+        Matcher ago = AGO.matcher(text);
+        try {
+            if (ago.matches()) {
+                return Optional.of(Instant.ofEpochMilli(Math.max(0, nowMs - Units.durationMs(ago.group(1)))));
+            }
+            // only an instant can have a leap second, the hour 24, or a year beyond 9999
+            return parse(text).map(parts -> parts.in(zone)).orElseGet(() -> Optional.of(Instant.parse(text)));
+        } catch (DateTimeException | IllegalArgumentException noTime) {
+            return Optional.empty();
+        }
+    }
 
-    static Optional<LocalTime> timeOfDay(String cell) {
-        Matcher parts = TIME_OF_DAY.matcher(cell);
+    /** Empty unless the text is a date or time in ISO 8601. Without an offset, it is in UTC. */
+    public static Optional<Instant> iso(String text) {
+        return ISO.matcher(text).matches() ? parse(text).flatMap(parts -> parts.in(ZoneOffset.UTC)) : Optional.empty();
+    }
+
+    private Optional<Instant> in(@Nullable ZoneId zone) {
+        LocalDate date = dates.values().iterator().next();
+        ZoneId known = offset.isPresent() ? offset.get() : zone == null && time.isEmpty() ? ZoneOffset.UTC : zone;
+        return known == null || hasShortYear || Collections.frequency(dates.values(), date) < dates.size()
+                ? Optional.empty()
+                : Optional.of(date.atTime(time.orElse(LocalTime.MIDNIGHT)).atZone(known).toInstant());
+    }
+
+    public static boolean isAgo(String text) {
+        return AGO.matcher(text).matches();
+    }
+
+    /** Whether the text is a date without a time. */
+    public static boolean isDate(String text) {
+        return parse(text).filter(parts -> parts.time.isEmpty()).isPresent();
+    }
+
+    public static Optional<LocalTime> timeOfDay(String text) {
+        Matcher parts = TIME_OF_DAY.matcher(text);
         try {
             return parts.matches() ? Optional.of(time(parts)) : Optional.empty();
         } catch (DateTimeException noSuchTime) {
@@ -57,9 +100,9 @@ final class TimeCells {
         }
     }
 
-    /** Empty unless the cell has a date. */
-    static Optional<Parts> parse(String cell) {
-        Matcher parts = DATE_AND_TIME.matcher(cell);
+    /** Empty unless the text has a date. */
+    public static Optional<ParsedTime> parse(String text) {
+        Matcher parts = DATE_AND_TIME.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -76,10 +119,10 @@ final class TimeCells {
         try {
             Optional<LocalTime> time = parts.group("hour") == null ? Optional.empty() : Optional.of(time(parts));
             Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
-                    .map(text -> text.isEmpty() ? ZoneOffset.UTC : ZoneOffset.of(text));
+                    .map(given -> given.isEmpty() ? ZoneOffset.UTC : ZoneOffset.of(given));
             return dates.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Parts(
+                    : Optional.of(new ParsedTime(
                             dates, third.length() < 4 && !(first.length() == 4 && isDigits(first)), time, offset));
         } catch (DateTimeException noSuchTime) {
             return Optional.empty();
