@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.CaseFormat;
 import com.google.common.base.CharMatcher;
+import io.jofka.api.ParsedTime;
 import io.jofka.api.json.JsonFault;
 import io.jofka.api.json.JsonScanner;
 import io.jofka.api.json.JsonText;
@@ -87,7 +88,7 @@ final class CellReader {
                         yield TRUE.contains(lower) ? "true" : FALSE.contains(lower) ? "false" : text;
                     }
                     case TIME ->
-                        TimeCells.timeOfDay(text)
+                        ParsedTime.timeOfDay(text)
                                 .map(DateTimeFormatter.ISO_LOCAL_TIME::format)
                                 .orElse(text);
                     case DATE, TIMESTAMP, LOCAL_TIMESTAMP ->
@@ -96,7 +97,7 @@ final class CellReader {
                                         && TextValues.time(text) != null
                                         && (type != Columns.Type.DATE || TextValues.isDate(text))
                                 ? text
-                                : TimeCells.parse(text)
+                                : ParsedTime.parse(text)
                                         .map(parts -> time(field, text, parts, type))
                                         .orElse(text);
                 };
@@ -192,7 +193,7 @@ final class CellReader {
                                                 + ", since its separator may be for thousands. Add ?decimalSeparator=point or ?decimalSeparator=comma."));
     }
 
-    private String time(String field, String cell, TimeCells.Parts parts, Columns.Type type) {
+    private String time(String field, String cell, ParsedTime parts, Columns.Type type) {
         LocalDate date = date(field, cell, parts);
         LocalDateTime local = date.atTime(parts.time().orElse(LocalTime.MIDNIGHT));
         if (type != Columns.Type.TIMESTAMP) {
@@ -218,11 +219,11 @@ final class CellReader {
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(local.atOffset(offsets.getFirst()));
     }
 
-    private LocalDate date(String field, String cell, TimeCells.Parts parts) {
-        Map<TimeCells.Order, LocalDate> dates = parts.dates();
+    private LocalDate date(String field, String cell, ParsedTime parts) {
+        Map<ParsedTime.Order, LocalDate> dates = parts.dates();
         hasDottedDates |= DOTTED_DATE.matcher(cell).lookingAt();
         boolean showsOrder = !parts.hasShortYear()
-                && (dates.containsKey(TimeCells.Order.YMD) || !cell.matches("\\d\\d?[-/]\\d\\d?[-/].*"));
+                && (dates.containsKey(ParsedTime.Order.YMD) || !cell.matches("\\d\\d?[-/]\\d\\d?[-/].*"));
         if (showsOrder || (scan == null && (given.dateOrder() != null || parts.hasShortYear()))) {
             return dates.values().iterator().next();
         } else if (given.dateOrder() != null) {

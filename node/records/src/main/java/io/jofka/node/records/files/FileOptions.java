@@ -1,5 +1,6 @@
 package io.jofka.node.records.files;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.MediaTypes;
@@ -46,7 +47,7 @@ record FileOptions(
     /** How cells have numbers and times, and whether the request has only a part of a stream. */
     record Notation(
             NumberCells.@Nullable Separator decimalSeparator,
-            TimeCells.@Nullable Order dateOrder,
+            ParsedTime.@Nullable Order dateOrder,
             @Nullable ZoneId timeZone,
             boolean isPart) {}
 
@@ -87,7 +88,7 @@ record FileOptions(
                         parse(
                                 params,
                                 "dateOrder",
-                                text -> TimeCells.Order.valueOf(text.toUpperCase(Locale.ROOT)),
+                                text -> ParsedTime.Order.valueOf(text.toUpperCase(Locale.ROOT)),
                                 "dmy, mdy or ymd"),
                         parse(params, "timeZone", ZoneId::of, "a zone such as UTC, Europe/Berlin or +01:00"),
                         !params.text("part").orElse("whole").equals("whole")),

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.node.rest.data.schema.Columns;
 import java.time.ZoneId;
 import java.util.List;
@@ -18,7 +19,7 @@ class CellReaderTest {
         List<String> column = List.of(cells.split("\\|", -1));
         FileOptions.Notation notation = new FileOptions.Notation(
                 option.matches("POINT|COMMA") ? NumberCells.Separator.valueOf(option) : null,
-                option.matches("[DMY]{3}") ? TimeCells.Order.valueOf(option) : null,
+                option.matches("[DMY]{3}") ? ParsedTime.Order.valueOf(option) : null,
                 option.contains("/") ? ZoneId.of(option) : null,
                 false);
         return new CellReader(

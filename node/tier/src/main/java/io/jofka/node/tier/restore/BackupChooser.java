@@ -65,18 +65,13 @@ final class BackupChooser {
         this.atMs = at == null ? Long.MAX_VALUE : timeMs("/at", at, nowMs);
     }
 
-    /** Reads a time as everywhere in the API, and a time ago also without its sign. */
     static long timeMs(String pointer, String text, long nowMs) {
         try {
-            return OffsetSpec.time("at", isTimeAgo(text) && !text.startsWith("-") ? "-" + text : text, nowMs);
+            return OffsetSpec.time("at", text, nowMs);
         } catch (ProblemException e) {
             throw BodyFields.invalid(
                     pointer, "The time must have a zone, as 2026-03-01T12:00:00Z, or be a time ago such as 1h.");
         }
-    }
-
-    static boolean isTimeAgo(String text) {
-        return OffsetSpec.isRelative(text) || OffsetSpec.isRelative("-" + text);
     }
 
     private List<BackupStore> generations(boolean withOwn) {

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupChoice;
@@ -139,7 +140,7 @@ public final class Restores {
                         _ -> true)
                 .filter(_ -> choice.generation() == null || generation.equals(choice.generation()))
                 .filter(_ -> at == null
-                        || BackupChooser.isTimeAgo(at)
+                        || ParsedTime.isAgo(at)
                         || chosen.get().listed().key().equals(key))
                 .orElseThrow(() -> BackupContext.rejection(
                         "An earlier restore has used the backup " + key + ", which is gone or is not the chosen one. "
