@@ -4,25 +4,26 @@ import { plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
 export interface Change {
-  verb: 'redrive' | 'discard';
-  name: string;
+  operation: 'redrive' | 'discard';
   state: string;
   body: Schema['DeadRecords'];
 }
 
-const ofDead = [
-  ['redrive', 'Redrive'],
-  ['discard', 'Discard'],
-] as const;
+const names = { redrive: 'Redrive', discard: 'Discard' };
+const both = ['redrive', 'discard'] as const;
+const operations: Record<string, readonly Change['operation'][]> = {
+  ready: ['discard'],
+  delayed: both,
+  dying: both,
+  dead: both,
+};
 
-const changesByState: Record<string, readonly (readonly [Change['verb'], string])[]> = {
-  ready: [['discard', 'Cancel']],
-  delayed: [
-    ['redrive', 'Run'],
-    ['discard', 'Cancel'],
-  ],
-  dying: ofDead,
-  dead: ofDead,
+/** By the verb that the node names in its dry run. */
+const effects: Record<string, (records: string) => string> = {
+  cancel: (records) => `Cancel: the queue forgets ${records}. The topic keeps them.`,
+  purge: (records) => `Purge: the queue forgets ${records}. The topic keeps them.`,
+  'run-now': (records) => `Run now: workers get ${records} at once.`,
+  requeue: (records) => `Requeue: workers get ${records} without further delay.`,
 };
 
 /** Offers what can be done with records in this state. */
@@ -42,14 +43,14 @@ export function ChangeButtons({
 }) {
   return (
     <span className="bar" style={{ flexWrap: 'nowrap' }}>
-      {changesByState[state]?.map(([verb, name]) => (
+      {operations[state]?.map((operation) => (
         <Action
-          key={verb}
+          key={operation}
           needs={['read', 'group', queue]}
-          danger={verb === 'discard' && scope !== ''}
-          onClick={() => begin({ verb, name, state, body })}
+          danger={operation === 'discard' && scope !== ''}
+          onClick={() => begin({ operation, state, body })}
         >
-          {`${name}${scope && ` ${scope}`}${name === 'Run' ? ' now' : ''}…`}
+          {`${names[operation]}${scope && ` ${scope}`}…`}
         </Action>
       ))}
     </span>
@@ -58,32 +59,30 @@ export function ChangeButtons({
 
 export function ChangeDialog({
   queue,
-  change: { verb, name, state, body },
+  change: { operation, state, body },
   close,
 }: {
   queue: string;
   change: Change;
   close: () => void;
 }) {
-  const discards = verb === 'discard';
+  const discards = operation === 'discard';
   return (
     <PlanDialog<Schema['RecordCount']>
-      title={`${name} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}${body.reason ? ` whose failure contains “${body.reason}”` : ''}`}
-      action={name === 'Cancel' ? 'Remove from the queue' : name}
+      title={`${names[operation]} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}${body.reason ? ` whose failure contains “${body.reason}”` : ''}`}
+      action={names[operation]}
       confirm={discards && body.records?.length !== 1 ? queue : undefined}
       close={close}
       call={(dryRun) => (fetch) =>
-        api.POST(`/api/v1/queues/{queue}/${verb}`, {
+        api.POST(`/api/v1/queues/{queue}/${operation}`, {
           params: { path: { queue }, query: { dryRun: dryRun || undefined } },
           body,
           fetch,
         })
       }
-      plan={({ records, locked, failed, uncommitted }) => (
+      plan={({ verb = '', records, locked, failed, uncommitted }) => (
         <div className={`notice${discards ? ' down' : ''}`}>
-          {discards
-            ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.`
-            : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
+          {effects[verb]?.(plural(records, 'record'))}
           {locked ? ` It leaves ${plural(locked, 'record')} that workers have.` : ''}
           {failed ? ` It leaves ${plural(failed, 'dying record')}.` : ''}
           {uncommitted ? ` It leaves ${plural(uncommitted, 'record')} in or behind an open transaction.` : ''}

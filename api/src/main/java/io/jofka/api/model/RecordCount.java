@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     by a withdrawal; null if there are none
  * @param uncommitted selected records that were left alone, because they are in or behind an open transaction; null if there are none
  * @param waiting ready and delayed records that a redrive by key or due time has left alone, because it names no state; null if there are none
+ * @param verb of a dry run: what the request does to the records, which is {@code cancel}, {@code run-now}, {@code requeue} or {@code purge}
  */
 public record RecordCount(
         long records,
@@ -18,9 +19,10 @@ public record RecordCount(
         @Nullable Boolean incomplete,
         @Nullable Long failed,
         @Nullable Long uncommitted,
-        @Nullable Long waiting) {
+        @Nullable Long waiting,
+        @Nullable String verb) {
     public RecordCount(long records, @Nullable Long locked) {
-        this(records, locked, null, null, null, null);
+        this(records, locked, null, null, null, null, null);
     }
 
     public RecordCount(long records) {
@@ -28,14 +30,18 @@ public record RecordCount(
     }
 
     public RecordCount withFailed(long count) {
-        return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted, waiting);
+        return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted, waiting, verb);
     }
 
     public RecordCount withUncommitted(long count) {
-        return new RecordCount(records, locked, incomplete, failed, count == 0 ? null : count, waiting);
+        return new RecordCount(records, locked, incomplete, failed, count == 0 ? null : count, waiting, verb);
     }
 
     public RecordCount withWaiting(long count) {
-        return new RecordCount(records, locked, incomplete, failed, uncommitted, count == 0 ? null : count);
+        return new RecordCount(records, locked, incomplete, failed, uncommitted, count == 0 ? null : count, verb);
+    }
+
+    public RecordCount withVerb(String name) {
+        return new RecordCount(records, locked, incomplete, failed, uncommitted, waiting, name);
     }
 }

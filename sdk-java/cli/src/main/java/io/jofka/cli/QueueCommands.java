@@ -214,7 +214,7 @@ final class QueueCommands {
         main.out().details(queues().job(queue, JobSelection.address(record)));
     }
 
-    @Command(description = "Deliver dead or done records again, or delayed ones now.")
+    @Command(description = "Requeue dead or done records, or run waiting ones now.")
     int redrive(
             @Mixin JobSelection jobs,
             @Option(names = "--resend", description = "Also deliver the named records again if they are done.")
@@ -250,7 +250,7 @@ final class QueueCommands {
         return exitCode(count);
     }
 
-    @Command(description = "Cancel records that wait, or forget dead ones.")
+    @Command(description = "Cancel records, or purge all dead ones or the repeats.")
     int discard(@Mixin JobSelection jobs) {
         RecordCount count = jobs.isDryRun
                 ? queues().planCancel(jobs.queue, jobs.records(false, false))
@@ -267,14 +267,15 @@ final class QueueCommands {
         return (isComplete ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
-    private void report(RecordCount count, String verb) {
+    private void report(RecordCount count, String start) {
         if (main.out().json()) {
             main.out().json(count);
         }
         Long locked = count.locked();
         main.out()
-                .printMessage(verb
+                .printMessage(start
                         + NumberFormat.of(count.records(), "record")
+                        + (count.verb() == null ? "" : " (" + count.verb().replace('-', ' ') + ")")
                         + (locked == null ? "." : ", but not " + locked + " that workers have."));
         Long failed = count.failed();
         if (failed != null) {

@@ -99,7 +99,7 @@ public final class QueueAdmin {
         return records;
     }
 
-    /** Delivers dead records again, or delayed ones now, and returns their number. */
+    /** Requeues the selected jobs, or runs them now, and returns their number. */
     public long redrive(String queue, DeadRecords records) {
         return change("/queues/{}/redrive", queue, records);
     }
@@ -114,7 +114,7 @@ public final class QueueAdmin {
         return calls.change(RecordCount.class, "POST", path("/queues/{}/redrive?dryRun={}", queue, dryRun), records);
     }
 
-    /** Forgets dead records, or cancels those that wait, and returns their number. */
+    /** Cancels or purges the selected jobs, and returns their number. */
     public long discard(String queue, DeadRecords records) {
         return change("/queues/{}/discard", queue, records);
     }
@@ -143,6 +143,7 @@ public final class QueueAdmin {
         return calls.change(RecordCount.class, "POST", path("/queues/{}/discard", queue), records);
     }
 
+    /** Returns how many jobs {@link #discard} would affect, and whether it would cancel or purge them. */
     public RecordCount planCancel(String queue, DeadRecords records) {
         return calls.change(RecordCount.class, "POST", path("/queues/{}/discard?dryRun=true", queue), records);
     }

@@ -102,7 +102,7 @@ class ReplayIT {
         finish(queue, 4);
         assertThat(
                 cli("queue redrive period --state done --finished-since=-1h --dry-run"),
-                is("Would redrive 4 records.\n"));
+                is("Would redrive 4 records (requeue).\n"));
         assertThat(
                 cli("queue redrive period --state done --finished-since 2020-01-01 --finished-before=-1h"),
                 is("Redrove 0 records.\n"));

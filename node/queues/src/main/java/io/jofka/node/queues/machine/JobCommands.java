@@ -194,7 +194,7 @@ record JobCommands(QueueState queue, JobCommand command, long nowMs) {
             return command.getVerb() == JobCommand.Verb.CANCEL ? "" : " was cancelled.";
         }
         return command.getVerb() == JobCommand.Verb.REQUEUE
-                ? " may have been cancelled. To resend it anyway, add includeCancelled (--include-cancelled)."
+                ? " may have been cancelled. To resend it anyway, include cancelled records."
                 : " is neither waiting nor dead.";
     }
 

@@ -178,7 +178,7 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
                 : steps.apply(plan.firsts()).records();
         long sinceMinute = Math.max(1, command.getJobs().getSinceMs() / MINUTE_MS);
         boolean isIncomplete = partitions.stream().anyMatch(partition -> lastMinuteOfDeleted(partition) >= sinceMinute);
-        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null, null, null);
+        return new RecordCount(count, null, isIncomplete ? Boolean.TRUE : null, null, null, null, null);
     }
 
     /** The last minute in which a job was done whose record retention or compaction may have removed. */

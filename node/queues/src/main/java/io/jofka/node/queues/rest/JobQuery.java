@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import com.google.common.collect.Sets;
+import com.google.common.primitives.Booleans;
 import io.jofka.api.ParsedTime;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
@@ -9,6 +11,7 @@ import io.jofka.api.model.RecordCount;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.ScheduledRecords;
 import io.jofka.node.queues.proto.JobCommand;
+import io.jofka.node.queues.proto.JobCommand.Verb;
 import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.JobSelection;
 import io.jofka.node.queues.proto.Offset;
@@ -31,11 +34,42 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the body of a redrive or discard to commands. Use it on the thread of the request; throws problems for invalid fields. */
+/** Translates the body of a redrive or discard to a command. Use it on the thread of the request; throws problems for invalid fields. */
 record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
-
     private static final long MINUTE_MS = 60_000;
     private static final Set<State> FAILED = Set.of(State.DYING, State.DEAD);
+    private static final Set<State> OPEN = Sets.immutableEnumSet(EnumSet.range(State.READY, State.DEAD));
+    private static final List<String> STATES =
+            List.of("ready", "delayed", "scheduled", "retrying", "dying", "dead", "resent", "done");
+
+    /** The verbs of a redrive and of a discard, as in the table of docs/reference/queues.md. */
+    private enum Selected {
+        /** Jobs that have ended before: dead or done ones, and repeats. */
+        ENDED(Verb.REQUEUE, Verb.PURGE),
+        /** Open jobs, by their addresses or their key. */
+        NAMED(Verb.RUN_NOW, Verb.CANCEL),
+        /** Open jobs, by their state or due time. */
+        OTHER(Verb.REQUEUE, Verb.CANCEL);
+
+        private final Verb redrive;
+        private final Verb discard;
+
+        Selected(Verb redrive, Verb discard) {
+            this.redrive = redrive;
+            this.discard = discard;
+        }
+    }
+
+    Verb verb() {
+        boolean hasEnded = switch (fields.state()) {
+            case null -> isAll() || resends() || fields.reason() != null;
+            case "done", "resent" -> true;
+            default -> false;
+        };
+        Selected selected = hasEnded ? Selected.ENDED
+                : fields.records() != null || fields.key() != null ? Selected.NAMED : Selected.OTHER;
+        return discards ? selected.discard : selected.redrive;
+    }
 
     /** All outcomes that can be opened again, or those that cannot have been a cancellation. */
     static List<JobOutcome.Kind> outcomes(boolean withCancelled) {
@@ -47,108 +81,91 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
 
     /** Returns the work, which can run on any thread. */
     Supplier<RecordCount> translate(List<Offset> named, boolean isPreview) {
-        boolean isAll = Boolean.TRUE.equals(fields.all());
-        boolean resends = Boolean.TRUE.equals(fields.resend());
-        if (Stream.of(isAll, fields.records() != null, isSelection())
-                        .filter(given -> given)
-                        .count()
-                != 1) {
+        check();
+        if (fields.records() != null) {
+            JobCommand.Builder command = JobSteps.command(verb(), resends() ? FAILED : OPEN);
+            command.getJobsBuilder()
+                    .addAllOutcomes(resends() ? outcomes(Boolean.TRUE.equals(fields.includeCancelled())) : List.of());
+            UnaryOperator<List<Range>> filter = filter(_ -> true, resends());
+            return () -> jobs.changeNamed(command.build(), named, filter, isPreview);
+        } else if (isAll()) {
+            return () -> change(Set.of(State.DEAD), UnaryOperator.identity(), isPreview)
+                    .withFailed(count(Set.of(State.DYING), UnaryOperator.identity()));
+        } else if (fields.state() == null) {
+            UnaryOperator<List<Range>> filter = filter(_ -> true, false);
+            return () -> {
+                // counted first, since the dead jobs wait too after their redrive
+                long waiting = discards ? 0 : count(Set.of(State.READY, State.DELAYED), filter);
+                return change(verb() == Verb.CANCEL ? OPEN : FAILED, filter, isPreview).withWaiting(waiting);
+            };
+        }
+        String name = BodyFields.choice("state", fields.state(), STATES.subList(0, STATES.size() - (discards ? 1 : 0)));
+        return name.equals("done") ? replay(isPreview) : inState(StateFilter.of(name), isPreview);
+    }
+
+    private void check() {
+        boolean isFiltered = Stream.of(fields.state(), fields.key(), fields.reason(), fields.dueSince(), fields.dueBefore())
+                .anyMatch(Objects::nonNull);
+        if (Booleans.countTrue(isAll(), fields.records() != null, isFiltered) != 1) {
             throw BodyFields.invalid(
                     "",
                     "Give either \"all\":true for all dead records, a list of records, or a state, key, reason or due time.");
-        } else if (resends && (discards || fields.records() == null)) {
+        } else if (resends() && (discards || fields.records() == null)) {
             throw BodyFields.invalid(
                     "/resend",
                     "Only a redrive of listed records takes 'resend'. To select others, use the state 'done'.");
-        } else if (Boolean.TRUE.equals(fields.includeCancelled()) && !resends) {
+        } else if (Boolean.TRUE.equals(fields.includeCancelled()) && !resends()) {
             throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
         } else if (Stream.of("cancelled", "discarded", "skipped").anyMatch(removed -> removed.equals(fields.state()))) {
-            throw BodyFields.invalid(
-                    "/state",
-                    "Removing records cannot be undone. To run single ones anew, list them in a redrive with resend (--resend) and includeCancelled (--include-cancelled).");
-        } else if (!discards && "done".equals(fields.state())) {
-            return replay(isPreview);
-        } else if (fields.finishedSince() != null || fields.finishedBefore() != null) {
+            throw BodyFields.invalid("/state", "Removing records cannot be undone. To run single ones anew, list them in a redrive that resends cancelled records.")
+                    .suggest("resend", "includeCancelled");
+        } else if ((fields.finishedSince() != null || fields.finishedBefore() != null) && !"done".equals(fields.state())) {
             throw BodyFields.invalid(
                     "/state", "A period in which records have finished needs a redrive with the state 'done'.");
-        } else if (isAll) {
-            return () -> open(
-                            discards ? JobCommand.Verb.PURGE : JobCommand.Verb.REQUEUE,
-                            Set.of(State.DEAD),
-                            UnaryOperator.identity(),
-                            isPreview)
-                    .withFailed(count(Set.of(State.DYING), UnaryOperator.identity()));
-        } else if (fields.records() == null) {
-            return selection(isPreview);
         }
-        JobCommand.Builder command = resends
-                ? JobSteps.command(JobCommand.Verb.REQUEUE, FAILED)
-                : JobSteps.command(
-                        discards ? JobCommand.Verb.CANCEL : JobCommand.Verb.RUN_NOW,
-                        EnumSet.range(State.READY, State.DEAD));
-        command.getJobsBuilder()
-                .addAllOutcomes(resends ? outcomes(Boolean.TRUE.equals(fields.includeCancelled())) : List.of());
-        UnaryOperator<List<Range>> filter = filter(_ -> true, resends);
-        return () -> jobs.changeNamed(command.build(), named, filter, isPreview);
     }
 
-    boolean isSelection() {
-        return Stream.of(fields.state(), fields.key(), fields.reason(), fields.dueSince(), fields.dueBefore())
-                .anyMatch(Objects::nonNull);
+    private boolean isAll() {
+        return Boolean.TRUE.equals(fields.all());
     }
 
-    private RecordCount open(
-            JobCommand.Verb verb, Set<State> states, UnaryOperator<List<Range>> filter, boolean isPreview) {
-        return jobs.changeOpen(JobSteps.command(verb, states).build(), filter, isPreview);
+    private boolean resends() {
+        return Boolean.TRUE.equals(fields.resend());
+    }
+
+    private RecordCount change(Set<State> states, UnaryOperator<List<Range>> filter, boolean isPreview) {
+        return jobs.changeOpen(JobSteps.command(verb(), states).build(), filter, isPreview);
     }
 
     private long count(Set<State> states, UnaryOperator<List<Range>> filter) {
-        return open(JobCommand.Verb.REQUEUE, states, filter, true).records();
+        return jobs.changeOpen(JobSteps.command(Verb.REQUEUE, states).build(), filter, true).records();
     }
 
-    private Supplier<RecordCount> selection(boolean isPreview) {
-        JobCommand.Verb verb = discards
-                ? JobCommand.Verb.CANCEL
-                : fields.key() == null ? JobCommand.Verb.REQUEUE : JobCommand.Verb.RUN_NOW;
-        String name = fields.state();
-        if (name == null) {
-            UnaryOperator<List<Range>> filter = filter(_ -> true, false);
-            boolean purges = discards && fields.reason() != null;
-            Set<State> states = discards && !purges ? EnumSet.range(State.READY, State.DEAD) : FAILED;
-            return () -> {
-                // counted first, since the dead records wait too after their redrive
-                long waiting = discards ? 0 : count(Set.of(State.READY, State.DELAYED), filter);
-                return open(purges ? JobCommand.Verb.PURGE : verb, states, filter, isPreview)
-                        .withWaiting(waiting);
-            };
-        }
-        List<String> names = List.of("ready", "delayed", "scheduled", "retrying", "dying", "dead", "resent", "done");
-        StateFilter state =
-                StateFilter.of(BodyFields.choice("state", name, names.subList(0, names.size() - (discards ? 1 : 0))));
-        if (discards && state == StateFilter.RESENT) {
+    private Supplier<RecordCount> inState(StateFilter state, boolean isPreview) {
+        if (verb() == Verb.PURGE) {
             // a repeat that has failed must not look done again
             Predicate<Range> hasFailed = job -> job.getDeliveries() > 0 && job.getState() != State.LOCKED;
             UnaryOperator<List<Range>> withdrawn = filter(state.and(hasFailed.negate()), false);
             UnaryOperator<List<Range>> failed = filter(state.and(hasFailed), false);
-            return () -> open(JobCommand.Verb.PURGE, state.states(), withdrawn, isPreview)
-                    .withFailed(count(state.states(), failed));
+            return () -> change(state.states(), withdrawn, isPreview).withFailed(count(state.states(), failed));
         }
         UnaryOperator<List<Range>> filter = filter(state, false);
         // a cancellation also counts the retries that are running
         Set<State> states =
                 discards && state == StateFilter.RETRYING ? EnumSet.range(State.READY, State.DELAYED) : state.states();
-        return () -> open(verb, states, filter, isPreview);
+        return () -> change(states, filter, isPreview);
     }
 
     private Supplier<RecordCount> replay(boolean isPreview) {
         if (fields.finishedSince() == null && fields.dueSince() == null && fields.key() == null) {
             throw BodyFields.invalid(
                     "/finishedSince",
-                    "Select finished records with finishedSince (--finished-since), dueSince (--due-since) or a key.");
+                    "Select finished records by the start of a period, or by a key.")
+.suggest("finishedSince", "dueSince", "key");
         } else if (fields.reason() != null) {
             throw BodyFields.invalid("/reason", "A reason selects only records that are not done.");
         }
-        JobCommand.Builder command = JobSteps.command(JobCommand.Verb.REQUEUE, Set.of());
+        JobCommand.Builder command = JobSteps.command(verb(), Set.of());
         JobSelection.Builder done =
                 command.getJobsBuilder().addAllOutcomes(List.of(JobOutcome.Kind.DONE, JobOutcome.Kind.FINISHED));
         if (fields.finishedSince() != null || fields.finishedBefore() != null) {

@@ -65,6 +65,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -176,12 +177,10 @@ public final class QueuesResource {
         List<Offset> named = offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED));
         JobQuery query = new JobQuery(new JobControl(platform, admin, queue), dead, discards);
         Supplier<RecordCount> change = query.translate(named, dryRun);
-        String details = query.isSelection()
-                ? "state="
-                        + Objects.requireNonNullElse(dead.state(), discards && dead.reason() == null ? "any" : "dead")
-                        + " byKey=" + (dead.key() != null)
-                : dead.records() == null ? "all" : "records=" + named.size();
-        return dryRun ? change.get() : admin.runAudited(operation, name, details, change);
+        String verb = query.verb().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String details = "verb=%s state=%s byKey=%s records=%s"
+                .formatted(verb, Objects.requireNonNullElse(dead.state(), "-"), dead.key() != null, named.size());
+        return dryRun ? change.get().withVerb(verb) : admin.runAudited(operation, name, details, change);
     }
 
     @GET
