@@ -128,9 +128,12 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="JofkaPartitionsUnderReplicated", job="jofka"}', value: 1}]}
 
-  - name: less than 15 % of a disk is free
+  - name: a node says that its disk is low
     interval: 30s
     input_series:
+      - {series: 'jofka_disk_low{job="jofka", instance="a"}', values: '1x20'}
+      - {series: 'jofka_disk_low{job="jofka", instance="b"}', values: '0x20'}
+      - {series: 'jofka_disk_low{job="jofka", instance="unknown"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
       - {series: 'jofka_disk_free_bytes{job="jofka", instance="a"}', values: '14x20'}
       - {series: 'jofka_disk_total_bytes{job="jofka", instance="a"}', values: '100x20'}
       - {series: 'jofka_disk_free_bytes{job="jofka", instance="b"}', values: '16x20'}
@@ -250,9 +253,9 @@ tests:
     interval: 30s
     input_series:
       - {series: 'jofka_backup_age_seconds{job="jofka", instance="a"}', values: '5000x20'}
-      - {series: 'jofka_backup_interval_seconds{job="jofka", instance="a"}', values: '300x20'}
+      - {series: 'jofka_backup_overdue{job="jofka", instance="a"}', values: '1x20'}
       - {series: 'jofka_backup_age_seconds{job="jofka-2", instance="b"}', values: '5000x20'}
-      - {series: 'jofka_backup_interval_seconds{job="jofka-2", instance="b"}', values: '0x20'}
+      - {series: 'jofka_backup_overdue{job="jofka-2", instance="b"}', values: '0x20'}
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaBackupOverdue", job="jofka"}', value: 1}]}
 

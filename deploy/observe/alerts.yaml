@@ -102,7 +102,7 @@ groups:
           description: Clients and other nodes will refuse it. Renew it.
 
       - alert: JofkaDiskLow
-        expr: jofka_disk_free_bytes / jofka_disk_total_bytes < 0.15
+        expr: jofka_disk_free_bytes / jofka_disk_total_bytes and jofka_disk_low == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -154,7 +154,7 @@ groups:
           description: Older records cannot be read, and the disks fill. The command "jofka tier status" says why.
 
       - alert: JofkaBackupOverdue
-        expr: max by (job) (jofka_backup_age_seconds > 2 * (jofka_backup_interval_seconds > 0) + 3600)
+        expr: max by (job) (jofka_backup_age_seconds and jofka_backup_overdue == 1)
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -4,7 +4,6 @@ import { Checkbox, Field, Input, Select } from '../ui/Field';
 import { groupDigits, plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 import { AmountInput } from './AmountInput';
-import { descriptionOf } from './sections';
 import { amountOf, formatConfigValue, storedValue, unitsOf } from './units';
 
 type Effect = Schema['RetentionEffect'];
@@ -33,13 +32,12 @@ const deletes = (effect?: Effect) =>
 
 /** Changes one configuration, after showing the records that this deletes. */
 export function ConfigDialog({ entry, source, confirm, call, warning, close, children }: ConfigDialogProps) {
-  const units = /^-?\d+$/.test(entry.value) ? unitsOf(entry.name) : undefined;
+  const units = /^-?\d+$/.test(entry.value) ? unitsOf(entry.unit) : undefined;
   const [amount, setAmount] = useState(units ? amountOf(units, entry.value) : { number: entry.value, unit: '' });
   const [resets, setResets] = useState(false);
   const value = resets && entry.source === source ? null : units ? storedValue(units, amount) : amount.number;
-  const { purpose, valid } = descriptionOf(entry);
   const setText = (number: string) => setAmount({ ...amount, number });
-  const shown = (text = '') => formatConfigValue(entry.name, text) || 'empty';
+  const shown = (text = '') => formatConfigValue(entry, text) || 'empty';
   return (
     <PlanDialog<Schema['ConfigPage']>
       title={entry.name}
@@ -60,8 +58,8 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
       )}
     >
       <p>
-        {purpose}
-        {valid && <span className="quiet"> Allowed values: {valid}</span>}
+        {entry.documentation}
+        {entry.validValues && <span className="quiet"> Allowed values: {entry.validValues}.</span>}
       </p>
       {value !== null &&
         (units ? (

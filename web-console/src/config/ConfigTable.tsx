@@ -2,7 +2,7 @@ import type { Schema } from '../api/client';
 import { type Right, useMissingRight } from '../api/right';
 import { EmptyState } from '../ui/AsyncContent';
 import { matches } from '../ui/filter';
-import { descriptionOf, sectionsOf } from './sections';
+import { sectionsOf } from './sections';
 import { formatConfigValue } from './units';
 
 type Entry = Schema['ConfigEntry'];
@@ -55,16 +55,16 @@ export function ConfigTable({ items, filter = '', needs, edit }: ConfigTableProp
               <tr key={entry.name}>
                 <td>
                   <code>{entry.name}</code>
-                  <small>{descriptionOf(entry).purpose}</small>
+                  <small>{entry.documentation}</small>
                 </td>
                 <td className="mono" title={entry.value}>
                   {entry.isDefault ? (
-                    formatConfigValue(entry.name, entry.value)
+                    formatConfigValue(entry, entry.value)
                   ) : (
-                    <strong>{formatConfigValue(entry.name, entry.value)}</strong>
+                    <strong>{formatConfigValue(entry, entry.value)}</strong>
                   )}
                   {!entry.isDefault && entry.defaultValue !== undefined && (
-                    <small>default: {formatConfigValue(entry.name, entry.defaultValue) || 'empty'}</small>
+                    <small>default: {formatConfigValue(entry, entry.defaultValue) || 'empty'}</small>
                   )}
                 </td>
                 <td className="quiet">{who[entry.source] ?? entry.source}</td>

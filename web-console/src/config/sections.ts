@@ -26,9 +26,3 @@ export const sectionsOf = (entries: Entry[]) =>
   [CHANGED, ...patterns.map(([title]) => title), OTHER]
     .map((title) => [title, entries.filter((entry) => sectionOf(entry) === title)] as const)
     .filter(([, members]) => members.length > 0);
-
-/** The node ends a description with the valid values, which matter only to someone who edits it. */
-export function descriptionOf({ documentation }: Entry): { purpose: string; valid?: string } {
-  const [purpose = '', valid] = documentation.split(' Valid: ');
-  return { purpose, valid };
-}

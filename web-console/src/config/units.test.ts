@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { amountOf, durationUnits, formatConfigValue, storedValue } from './units';
 
 test('durations and sizes are shown exactly, in their largest unit', () => {
-  const values = {
-    'retention.ms': '2592000000',
-    'segment.ms': '3600000',
-    'flush.ms': '90000',
-    'segment.bytes': '1073741824',
-    'retention.bytes': '-1',
-    'local.retention.ms': '-2',
-    'min.insync.replicas': '60000',
-  };
-  expect(Object.entries(values).map(([name, value]) => formatConfigValue(name, value))).toEqual([
+  const entries = [
+    ['retention.ms', '2592000000', 'milliseconds'],
+    ['segment.ms', '3600000', 'milliseconds'],
+    ['flush.ms', '90000', 'milliseconds'],
+    ['segment.bytes', '1073741824', 'bytes'],
+    ['retention.bytes', '-1', 'bytes'],
+    ['local.retention.ms', '-2', 'milliseconds'],
+    ['min.insync.replicas', '60000'],
+  ] as const;
+  expect(entries.map(([name, value, unit]) => formatConfigValue({ name, unit }, value))).toEqual([
     '30 days',
     '1 hour',
     '90 seconds',

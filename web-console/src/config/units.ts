@@ -31,9 +31,9 @@ export interface Amount {
 
 export const durationUnits: Units = DURATIONS;
 
-/** The units of a configuration or quota, if its name says what it measures. */
-export const unitsOf = (name: string): Units | undefined =>
-  name.endsWith('.ms') ? DURATIONS : /byte|throttled\.rate$/.test(name) ? SIZES : undefined;
+/** The units in which people read and type a value, by the unit that the node names for it. */
+export const unitsOf = (unit?: string): Units | undefined =>
+  unit === 'milliseconds' ? DURATIONS : unit === 'bytes' ? SIZES : undefined;
 
 const MAX_LONG = '9223372036854775807';
 
@@ -57,13 +57,16 @@ export function storedValue(units: Units, { number, unit }: Amount): string | un
   return scaled % scale === 0n ? String(scaled / scale) : undefined;
 }
 
+export const isUnlimited = (name: string, value: string) =>
+  value === MAX_LONG || (value === '-1' && /^(log\.)?retention\./.test(name));
+
 /** A value as people read it, such as 30 days. */
-export function formatConfigValue(name: string, value: string): string {
-  const units = unitsOf(name);
+export function formatConfigValue(of: { name: string; unit?: string }, value: string): string {
+  const units = unitsOf(of.unit);
   if (!units || !/^-?\d+$/.test(value)) {
     return value;
   }
-  if (value === MAX_LONG || (value === '-1' && /^(log\.)?retention\./.test(name))) {
+  if (isUnlimited(of.name, value)) {
     return 'no limit';
   }
   if (BigInt(value) <= 0n) {

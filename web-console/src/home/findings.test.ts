@@ -50,14 +50,15 @@ test('a topic has one line for its recent rejections', () => {
 });
 
 test('disks are named before they are full', () => {
-  const node = (id: number, diskUsedBytes: number) => ({
+  const node = (id: number, diskUsedBytes: number, disk: string) => ({
+    disk,
     node: id,
     answers: true,
     fenced: false,
     load: { diskUsedBytes, diskTotalBytes: 1_000 },
   });
   const sample = {
-    nodes: [node(1, 800), node(2, 900), node(3, 990)],
+    nodes: [node(1, 800, 'ok'), node(2, 900, 'low'), node(3, 990, 'critical')],
     offline: 0,
     underReplicated: 0,
   } as Schema['MetricSample'];
@@ -67,11 +68,11 @@ test('disks are named before they are full', () => {
   ]);
 });
 
-test('a backup is late after three intervals', () => {
-  const status = (minutes: number) => ({ lastBackupAt: ago(minutes), intervalMs: 300_000 }) as Schema['BackupStatus'];
-  expect(lines([...backupFindings(status(4), NOW), ...backupFindings(status(16), NOW)])).toEqual([
-    'fact: Backups: The last backup is 4 min old.',
-    'warning: Backups: The last backup is 16 min old.',
+test('a backup is a warning when the node says that it is overdue', () => {
+  const status = (minutes: number, overdue: boolean) => ({ lastBackupAt: ago(minutes), intervalMs: 300_000, overdue }) as Schema['BackupStatus'];
+  expect(lines([...backupFindings(status(16, false), NOW), ...backupFindings(status(120, true), NOW)])).toEqual([
+    'fact: Backups: The last backup is 16 min old.',
+    'warning: Backups: The last backup is 2 h old.',
   ]);
 });
 

@@ -18,10 +18,6 @@ export interface Finding {
 const MINUTE_MS = 60_000;
 const REJECTIONS_MS = 15 * MINUTE_MS;
 
-/** As in the alert JofkaDiskLow. */
-const LOW_DISK = 0.15;
-const FULL_DISK = 0.05;
-
 /** Jobs may wait longer than the records of a group, since queues exist to spread work. */
 const WAITING_SECONDS = 15 * 60;
 
@@ -94,24 +90,18 @@ export function rejectionFindings(events: readonly Schema['Event'][], now: numbe
 }
 
 export function nodeFindings({ nodes, offline, underReplicated }: Schema['MetricSample']): Finding[] {
-  const findings = nodes.flatMap(({ node, answers, fenced, load }): Finding[] => {
+  const findings = nodes.flatMap(({ node, answers, fenced, load, disk }): Finding[] => {
     const about = { subject: `Node ${node}`, link: { to: '/nodes/$node', params: { node: String(node) } } } as const;
     if (!answers || fenced) {
       return [{ ...about, level: 'urgent', text: 'is offline.', manual: 'operate/failures.html' }];
     }
-    const { diskUsedBytes = 0, diskTotalBytes = 0 } = load ?? {};
-    const free = diskTotalBytes > 0 ? 1 - diskUsedBytes / diskTotalBytes : 1;
-    const text = `has a disk that is ${Math.floor(100 * (1 - free))} % full, with ${bytes(diskTotalBytes - diskUsedBytes)} left.`;
-    return free < LOW_DISK
-      ? [
-          {
-            ...about,
-            level: free < FULL_DISK ? 'urgent' : 'warning',
-            text,
-            manual: 'operate/troubleshooting.html#JofkaDiskLow',
-          },
-        ]
-      : [];
+    if (!load || (disk !== 'low' && disk !== 'critical')) {
+      return [];
+    }
+    const { diskUsedBytes: used, diskTotalBytes: total } = load;
+    const text = `has a disk that is ${Math.floor((100 * used) / total)} % full, with ${bytes(total - used)} left.`;
+    const level = disk === 'low' ? 'warning' : 'urgent';
+    return [{ ...about, level, text, manual: 'operate/troubleshooting.html#JofkaDiskLow' }];
   });
   const link = { to: '/topics', search: { sort: 'health' } } as const;
   if (offline > 0) {
@@ -150,14 +140,14 @@ export function resilienceFindings({ hasQuorum, survivesAnyNode, summary, domain
   ];
 }
 
-export function backupFindings({ lastBackupAt, intervalMs, problem }: Schema['BackupStatus'], now: number): Finding[] {
+export function backupFindings(status: Schema['BackupStatus'], now: number): Finding[] {
+  const { lastBackupAt, intervalMs, problem, overdue } = status;
   const ageMs = lastBackupAt === undefined ? undefined : now - Date.parse(lastBackupAt);
-  const isLate = intervalMs > 0 && ageMs !== undefined && ageMs > 3 * intervalMs;
   const none = intervalMs > 0 ? 'There is no backup yet.' : 'None are scheduled, and those to folders are not tracked.';
   const text = ageMs === undefined ? none : `The last backup is ${age(ageMs)} old.`;
   return [
     {
-      level: problem || isLate ? 'warning' : 'fact',
+      level: problem || overdue ? 'warning' : 'fact',
       subject: 'Backups:',
       text: `${text} ${problem ?? ''}`.trim(),
       link: { to: '/nodes' },

@@ -157,7 +157,7 @@ function Details({ of: { topics, members, coordinator, configs } }: { of: Queue 
         {Object.entries(configs).map(([key, value]) => (
           <Fragment key={key}>
             <dt>{key}</dt>
-            <dd>{formatConfigValue(key, value) || 'none'}</dd>
+            <dd>{formatConfigValue({ name: key, unit: units?.[key] }, value) || 'none'}</dd>
           </Fragment>
         ))}
       </dl>

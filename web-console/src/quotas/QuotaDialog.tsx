@@ -20,8 +20,8 @@ export function QuotaDialog({ quota, close }: { quota?: Quota; close: () => void
   const mutation = useApiMutation<Quota>(close);
   const fields = limits
     .filter(([limit]) => (limit === 'connection_creation_rate') === (clients.ip !== ''))
-    .map(([limit, label]) => {
-      const units = unitsOf(limit);
+    .map(([limit, label, unit]) => {
+      const units = unitsOf(unit);
       const before = String(quota?.limits[limit] ?? '');
       const amount = typed[limit] ?? (units && before ? amountOf(units, before) : { number: before, unit: 'MB' });
       const value =

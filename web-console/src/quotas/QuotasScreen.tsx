@@ -56,10 +56,10 @@ export function QuotasScreen() {
                         <td>{clientsOf(quota)}</td>
                         <td>
                           {limits.map(
-                            ([limit, label]) =>
+                            ([limit, label, unit]) =>
                               quota.limits[limit] !== undefined && (
                                 <div key={limit}>
-                                  {label}: <strong>{formatConfigValue(limit, String(quota.limits[limit]))}</strong>
+                                  {label}: <strong>{formatConfigValue({ name: limit, unit }, String(quota.limits[limit]))}</strong>
                                 </div>
                               ),
                           )}

@@ -4,8 +4,8 @@ export type Quota = Schema['Quota'];
 
 /** The limits of users and client ids, and that of addresses. */
 export const limits = [
-  ['producer_byte_rate', 'Produce, per second'],
-  ['consumer_byte_rate', 'Consume, per second'],
+  ['producer_byte_rate', 'Produce, per second', 'bytes'],
+  ['consumer_byte_rate', 'Consume, per second', 'bytes'],
   ['request_percentage', 'Request time, in percent of a thread'],
   ['controller_mutation_rate', 'Partitions created or deleted, per second'],
   ['connection_creation_rate', 'Connections, per second'],

@@ -39,12 +39,12 @@ export function CreateTopic({ close }: { close: () => void }) {
     (fetch) => api.GET('/api/v1/nodes/{node}/configs', { params: { path: { node: String(self) } }, fetch }),
     { enabled: mayDescribe && self !== undefined },
   );
-  const defaultOf = (key: string) => defaults.data?.items.find((entry) => entry.name === key)?.value;
+  const defaultOf = (key: string) => defaults.data?.items.find((entry) => entry.name === key);
   const byDefault = (key: string) => {
-    const value = defaultOf(key);
-    return value === undefined ? 'Default of the cluster' : `Default: ${formatConfigValue(key, value) || 'none'}`;
+    const entry = defaultOf(key);
+    return entry ? `Default: ${formatConfigValue(entry, entry.value) || 'none'}` : 'Default of the cluster';
   };
-  const expires = (policy || (defaultOf('log.cleanup.policy') ?? 'delete')).includes('delete');
+  const expires = (policy || (defaultOf('log.cleanup.policy')?.value ?? 'delete')).includes('delete');
   const mutation = useApiMutation<Schema['Topic'] | Schema['TopicPlan']>(
     () => void navigate({ to: '/topics/$topic', params: { topic: name } }),
   );

@@ -3,7 +3,7 @@ import { getRouteApi, Link, Outlet } from '@tanstack/react-router';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
 import { useMissingRight } from '../api/right';
-import { formatConfigValue } from '../config/units';
+import { formatConfigValue, isUnlimited } from '../config/units';
 import { Action } from '../ui/Action';
 import { AsyncContent } from '../ui/AsyncContent';
 import { ShowRequest } from '../ui/Curl';
@@ -79,8 +79,8 @@ function Facts({ of: { name: topic, partitions, replicationFactor } }: { of: Sch
   const config = (name: string) => configs.data?.items.find((each) => each.name === name)?.value ?? '';
   const policy = config('cleanup.policy');
   const limits = ['retention.ms', 'retention.bytes']
-    .map((name) => formatConfigValue(name, config(name)))
-    .filter((limit) => limit !== 'no limit');
+    .flatMap((name) => configs.data?.items.filter((each) => each.name === name && !isUnlimited(name, each.value)) ?? [])
+    .map((entry) => formatConfigValue(entry, entry.value));
   const newest = useApiQuery(
     ['topic', topic, 'newest'],
     (fetch) =>

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses durations and sizes with units; throws {@link IllegalArgumentException} for anything else. */
 public final class Units {
@@ -47,20 +48,33 @@ public final class Units {
         });
     }
 
-    /** The value of one of Kafka's configurations without its unit, if the name says what it measures; otherwise unchanged. */
+    /** What a configuration or quota measures, as its name says: milliseconds, minutes, hours or bytes. Otherwise null. */
+    public static @Nullable String unitOf(String name) {
+        return switch (name.substring(name.lastIndexOf('.') + 1)) {
+            case "ms" -> "milliseconds";
+            case "minutes" -> "minutes";
+            case "hours" -> "hours";
+            default -> name.contains("byte") || name.endsWith("throttled.rate") ? "bytes" : null;
+        };
+    }
+
+    /** The value of a configuration as a number of its {@linkplain #unitOf unit}. Any other value stays unchanged. */
     public static String ofConfig(String name, String value) {
+        String unit = unitOf(name);
+        String text = value.strip();
         try {
-            // a value such as 6M is not converted, because M could mean months or minutes
-            if (name.endsWith(".ms") && !value.matches("\\s*[\\d.]+ ?M\\s*")) {
-                return Long.toString(durationMs(value.strip()));
-            }
-            long unitMs = name.endsWith(".hours") ? 3_600_000 : name.endsWith(".minutes") ? 60_000 : 0;
-            if (unitMs > 0 && value.matches(".*[a-z]\\s*") && durationMs(value.strip()) % unitMs == 0) {
-                return Long.toString(durationMs(value.strip()) / unitMs);
-            }
-            return !name.endsWith(".ms") && (name.contains("byte") || name.endsWith("throttled.rate"))
-                    ? Long.toString(sizeBytes(value.strip()))
-                    : value;
+            return switch (unit) {
+                case null -> value;
+                case "bytes" -> Long.toString(sizeBytes(text));
+                // M could mean months or minutes
+                case "milliseconds" -> text.matches("[\\d.]+ ?M") ? value : Long.toString(durationMs(text));
+                default -> {
+                    long unitMs = durationMs("1 " + unit);
+                    yield text.matches(".*[a-z]") && durationMs(text) % unitMs == 0
+                            ? Long.toString(durationMs(text) / unitMs)
+                            : value;
+                }
+            };
         } catch (IllegalArgumentException other) {
             return value;
         }

@@ -26,4 +26,16 @@ class UnitsTest {
     void unitsAreRemovedOnlyWhereTheyFit(String name, String given, String expected) {
         assertThat(Units.ofConfig(name, given), is(expected));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "retention.ms, milliseconds",
+        "log.retention.hours, hours",
+        "segment.bytes, bytes",
+        "leader.replication.throttled.rate, bytes",
+        "min.insync.replicas,"
+    })
+    void aNameSaysItsUnit(String name, String unit) {
+        assertThat(Units.unitOf(name), is(unit));
+    }
 }

@@ -1,6 +1,13 @@
 package io.jofka.api.model;
 
-/** A configuration in effect: its value as text, and where it was set. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A configuration in effect: its value as text, and where it was set.
+ *
+ * @param unit milliseconds, minutes, hours or bytes; null if the value has none
+ * @param validValues the values that it takes, in words
+ */
 public record ConfigEntry(
         String name,
         String value,
@@ -10,4 +17,6 @@ public record ConfigEntry(
         String defaultValue,
         boolean readOnly,
         boolean sensitive,
-        String documentation) {}
+        String documentation,
+        @Nullable String unit,
+        @Nullable String validValues) {}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions null in lists
  * @param estimated true if {@code ready} or {@code removed} includes offsets that were not read, which may be delayed records or none
  * @param removed in the response to a reset: the unfinished and dead records that it has skipped, if any
+ * @param units of the configurations that have one, as in {@link ConfigEntry}; null in lists
  */
 public record QueueInfo(
         String name,
@@ -35,4 +36,5 @@ public record QueueInfo(
         @Nullable List<QueuePartition> partitions,
         @Nullable Push push,
         @Nullable Boolean estimated,
-        @Nullable Long removed) {}
+        @Nullable Long removed,
+        @Nullable Map<String, String> units) {}

@@ -1,5 +1,6 @@
 package io.jofka.node.admin.rest;
 
+import io.jofka.api.Units;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ConfigEntry;
 import io.jofka.api.model.Partition;
@@ -212,6 +213,8 @@ record TopicViews(Platform platform) {
                 below,
                 false,
                 false,
-                config.key().doc() + " Valid: " + config.key().check().range() + ".");
+                config.key().doc(),
+                Units.unitOf(config.key().name()),
+                config.key().check().range());
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -51,6 +52,9 @@ public final class ClusterSamples {
                 if (load.isPresent()) {
                     load(out, "load", load.get());
                     quorum(out, load.get().getQuorum());
+                    long total = load.get().getDiskTotal();
+                    DiskState disk = DiskState.of((double) (total - load.get().getDiskUsed()), (double) total);
+                    out.writeStringField("disk", disk.name().toLowerCase(Locale.ROOT));
                 }
                 out.writeEndObject();
             }

@@ -50,6 +50,18 @@ public record NodeGauges(
                 .register(metrics);
         disk(metrics, "jofka.disk.free", "Free space on the disk of the data folder", LogDirectory::usableBytes);
         disk(metrics, "jofka.disk.total", "Size of the disk of the data folder", LogDirectory::totalBytes);
+        Gauge.builder("jofka.disk.low", replicas, node -> isLow(node.directories()))
+                .description("1 while the disk of the data folder is low on space")
+                .strongReference(true)
+                .register(metrics);
+    }
+
+    private static double isLow(List<LogDirectory> directories) {
+        return switch (DiskState.of(bytes(directories, LogDirectory::usableBytes), bytes(directories, LogDirectory::totalBytes))) {
+            case UNKNOWN -> Double.NaN;
+            case OK -> 0;
+            case LOW, CRITICAL -> 1;
+        };
     }
 
     private void disk(MeterRegistry metrics, String name, String description, ToLongFunction<LogDirectory> bytes) {

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.rest;
 
+import com.google.common.collect.Maps;
+import io.jofka.api.Units;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
 import io.jofka.api.model.QueueInfo;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +95,8 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 partitions,
                 queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
                 (known.getUnscanned() > 0 || removed.isEstimate()) ? Boolean.TRUE : null,
-                removed.records() > 0 ? Long.valueOf(removed.records()) : null);
+                removed.records() > 0 ? Long.valueOf(removed.records()) : null,
+                partitions == null ? null : Maps.filterValues(Maps.asMap(configs.keySet(), Units::unitOf), Objects::nonNull));
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */
