@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param restoringTopics topics that take no records, since their restore is unfinished
  * @param restorePercent how much of their records is restored
  * @param copyingPartitions restored partitions whose tiered records are still read from the source
+ * @param overdue whether backups are scheduled, and the last complete one is too old
  */
 public record BackupStatus(
         @Nullable Instant lastBackupAt,
@@ -19,4 +20,5 @@ public record BackupStatus(
         @Nullable String problem,
         int restoringTopics,
         int restorePercent,
-        int copyingPartitions) {}
+        int copyingPartitions,
+        boolean overdue) {}

@@ -146,6 +146,9 @@ final class BackupCommand implements Callable<Integer> {
                             ? " No backups are scheduled; see jofka.backup.url and jofka.backup.interval."
                             : " One is made every "
                                     + NumberFormat.of(Math.ceilDiv(status.intervalMs(), 1_000), "second") + "."));
+            if (status.overdue()) {
+                out.printMessage("A complete backup is overdue.");
+            }
             if (status.restoringTopics() > 0) {
                 out.printMessage("The restore of " + NumberFormat.of(status.restoringTopics(), "topic")
                         + " is unfinished, at " + status.restorePercent() + " % of the records.");

@@ -61,6 +61,9 @@ final class TierMetrics {
         Gauge.builder("jofka.backup.interval.seconds", () -> backups.intervalMs() / 1000.0)
                 .description("Time between scheduled backups; 0 without them")
                 .register(metrics);
+        Gauge.builder("jofka.backup.overdue", () -> backups.isOverdue() ? 1 : 0)
+                .description("1 while a scheduled backup is overdue")
+                .register(metrics);
     }
 
     static LongAdder jobFailures(MeterRegistry metrics) {

@@ -98,6 +98,11 @@ public final class Backups {
         return Math.max(0, cluster.wallMs() - time(LAST_COMPLETE).orElse(startedMs));
     }
 
+    /** The hour lets a large backup finish, and keeps a short interval from raising an alert for one slow run. */
+    public boolean isOverdue() {
+        return intervalMs() > 0 && ageMs() > 2 * intervalMs() + TimeUnit.HOURS.toMillis(1);
+    }
+
     public Optional<String> problem() {
         return store.problem().or(() -> row(PROBLEM)).or(() -> row(CLEANUP_PROBLEM));
     }

@@ -72,7 +72,8 @@ public final class Restores {
                 BackupContext.rowText(image, TierTables.RESTORE, RestoreRun.PERCENT)
                         .map(Integer::valueOf)
                         .orElse(0),
-                image.table(BackupContext.SOURCES).rows().size());
+                image.table(BackupContext.SOURCES).rows().size(),
+                backups.isOverdue());
     }
 
     /** From a store. */
