@@ -212,8 +212,8 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
         var _ = cluster.inParallel(
                 THREADS,
                 all.entrySet(),
-                one -> omitted.read(
-                        omitted.partitions, one.getKey(), () -> requireKnownEnd(one.getValue(), one.getKey())));
+                one -> omitted.check(
+                        one.getValue(), one.getKey(), () -> whyEndIsUnknown(one.getValue(), one.getKey())));
         all.keySet().removeAll(omitted.partitions.keySet());
         return all;
     }
@@ -233,16 +233,16 @@ public record Cuts(BackupContext cluster, MarkerHolds holds) {
         return layout;
     }
 
-    /** Throws unless the leader knows its high watermark, which a new leader does not at first. */
-    private TopicPartition requireKnownEnd(TopicImage topic, TopicPartition id) {
+    /** Empty if the leader knows its high watermark, which a new leader does not at first. */
+    private Optional<String> whyEndIsUnknown(TopicImage topic, TopicPartition id) {
         PartitionImage partition = topic.partitions().get(id.partition());
         if (partition.leader() < 0) {
-            throw unreadable(topic, id, "It has no leader.");
-        } else if (cluster.platform().partitions().offsets().offsets(id, partition.leaderEpoch())
-                instanceof Outcome.Rejected<PartitionOffsets> rejected) {
-            throw unreadable(topic, id, rejected.detail());
+            return Optional.of("It has no leader.");
         }
-        return id;
+        return cluster.platform().partitions().offsets().offsets(id, partition.leaderEpoch())
+                        instanceof Outcome.Rejected<PartitionOffsets> rejected
+                ? Optional.of(rejected.detail())
+                : Optional.empty();
     }
 
     private List<Part> ends(ClusterImage image, Map<TopicPartition, TopicImage> topics) {

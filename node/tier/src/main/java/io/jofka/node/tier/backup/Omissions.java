@@ -1,6 +1,7 @@
 package io.jofka.node.tier.backup;
 
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,16 @@ final class Omissions {
 
     Omissions(boolean areAllowed) {
         this.areAllowed = areAllowed;
+    }
+
+    /** Returns whether a partition can be read, and otherwise notes why not. Throws a problem instead if nothing may be omitted. */
+    boolean check(TopicImage topic, TopicPartition id, Supplier<Optional<String>> obstacle) {
+        Optional<String> why = Optional.ofNullable(partitions.get(id)).or(obstacle);
+        if (why.isPresent() && !areAllowed) {
+            throw Cuts.unreadable(topic, id, why.get());
+        }
+        why.ifPresent(reason -> partitions.put(id, reason));
+        return why.isEmpty();
     }
 
     /** Empty after a problem, which is noted under the key. Throws that problem if nothing may be omitted. */

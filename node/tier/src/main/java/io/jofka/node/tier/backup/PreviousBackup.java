@@ -112,7 +112,7 @@ final class PreviousBackup {
                                         + (log.getEndOffset() == 0
                                                 ? "none of its records"
                                                 : "its records only up to offset " + (log.getEndOffset() - 1))
-                                        + ". " + why.replaceFirst("^Partition \\S+" + UNREADABLE + ": ", ""))
+                                        + ". " + why)
                 .build();
     }
 
