@@ -6,8 +6,20 @@ import org.jspecify.annotations.Nullable;
 public final class UnknownOutcomeException extends JofkaException {
     private static final long serialVersionUID = 1;
 
+    private final boolean isOfRead;
+
     public UnknownOutcomeException(String message, @Nullable Throwable cause) {
+        this(message, cause, false);
+    }
+
+    public UnknownOutcomeException(String message, @Nullable Throwable cause, boolean isOfRead) {
         super(message, cause);
+        this.isOfRead = isOfRead;
+    }
+
+    /** Whether the request was a GET, which changes nothing. */
+    public boolean isOfRead() {
+        return isOfRead;
     }
 
     @Override

@@ -138,7 +138,7 @@ public final class HttpResponse {
         Fault fault = fault();
         return Problems.of(
                 fault,
-                "A gateway between this client and the node responded with status " + status
+                "A gateway or another server responded with status " + status
                         + (text.isEmpty() ? "" : " (" + text + ")")
                         + (location.isEmpty() ? "" : " and location " + location)
                         + (fault == Fault.OUTCOME_UNKNOWN ? "; the node may have received the request." : "."));

@@ -157,7 +157,9 @@ public final class Nodes implements AutoCloseable {
     private static JofkaException withoutResponse(URI node, HttpRequest request, IOException e, boolean isPerhapsDone) {
         if (!(e instanceof NotSent)) {
             return new UnknownOutcomeException(
-                    node + " did not respond to " + request.method() + " " + request.path(), e);
+                    node + " did not respond to " + request.method() + " " + request.path(),
+                    e,
+                    request.method().equals("GET"));
         }
         String detail = "No node is reachable. Last error: " + e.getMessage() + ".";
         return isPerhapsDone
