@@ -1151,7 +1151,7 @@ paths:
       operationId: redriveRecords
       x-right: read group, inside
       tags: [Queues]
-      summary: Deliver dead records again, or delayed ones now
+      summary: Requeue dead or done records, or run waiting ones now
       description: |
         The records keep their offsets. The delivery count of dead ones starts at zero.
       parameters:
@@ -1166,7 +1166,7 @@ paths:
       operationId: discardRecords
       x-right: read group, inside
       tags: [Queues]
-      summary: Cancel records that wait, or forget dead ones
+      summary: Cancel records, or purge all dead ones or the repeats
       parameters:
         - {$ref: '#/components/parameters/DryRun'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeadRecords'}}}}
@@ -3749,6 +3749,7 @@ components:
         errors: {type: array, items: {$ref: '#/components/schemas/ProblemPointer'}}
         suggestions: {type: array, items: {type: string}, description: "The parameters or members of the body that may solve the problem, each as name or name=value"}
         cursor: {type: string, description: "With SEARCH_INCOMPLETE, the cursor to continue from"}
+        nextOffset: {type: integer, format: int64, description: "With RECORDS_LOST from a read, the first offset after the lost records"}
         line: {type: integer, format: int64, description: The line of a file at which its fault begins}
         format: {type: string, description: The format in which that file was read}
         columns: {type: array, items: {type: string}, description: The columns that were found in that file}
@@ -3890,6 +3891,8 @@ components:
         readOnly: {type: boolean}
         sensitive: {type: boolean}
         documentation: {type: string}
+        unit: {type: string, description: "milliseconds, minutes, hours or bytes. Absent if the value has none"}
+        validValues: {type: string, description: "The values that it takes, in words"}
     ConfigPage:
       type: object
       required: [items, total]
@@ -4688,8 +4691,10 @@ components:
         members: {type: integer, format: int32, description: "Share consumers of the Kafka protocol"}
         coordinator: {type: integer, format: int32, description: "The node that currently coordinates the queue"}
         configs: {$ref: '#/components/schemas/StringValues'}
+        units: {$ref: '#/components/schemas/ConfigUnits'}
         partitions: {type: array, items: {$ref: '#/components/schemas/QueuePartition'}, description: "Absent in lists"}
         push: {$ref: '#/components/schemas/Push'}
+    ConfigUnits: {type: object, description: "The unit of each configuration that has one, as in ConfigEntry. Absent in lists", additionalProperties: {type: string}}
     QueuePartition:
       type: object
       required: [topic, partition, startOffset, lag]
@@ -4896,6 +4901,7 @@ components:
         failed: {type: integer, format: int64, description: "Records that were left alone, because they have failed: dying ones by a request for all, and repeats by a withdrawal"}
         uncommitted: {type: integer, format: int64, description: "Selected records that were left alone, because they are in or behind an open transaction"}
         waiting: {type: integer, format: int64, description: "Ready and delayed records that a redrive by key or due time has left alone, because it names no state"}
+        verb: {type: string, description: "Of a dry run: what the request does to the records, which is cancel, run-now, requeue or purge"}
         incomplete: {type: boolean, description: "Present if retention or compaction may have removed records that finished after finishedSince"}
         records: {type: integer, format: int64}
     QueueReset:
@@ -5129,7 +5135,7 @@ components:
     BackupStatus:
       type: object
       description: The state of backups and restores
-      required: [intervalMs, restoringTopics, restorePercent, copyingPartitions]
+      required: [intervalMs, restoringTopics, restorePercent, copyingPartitions, overdue]
       properties:
         lastBackupAt: {type: string, format: date-time, description: "Of the last backup to the store"}
         intervalMs: {type: integer, format: int64, description: "0 without scheduled backups"}
@@ -5137,6 +5143,7 @@ components:
         restoringTopics: {type: integer, format: int32, description: "Topics that take no records, since their restore is unfinished"}
         restorePercent: {type: integer, format: int32, description: "How much of their records is restored"}
         copyingPartitions: {type: integer, format: int32, description: "Restored partitions whose tiered records are still read from the source"}
+        overdue: {type: boolean, description: "Whether backups are scheduled, and the last complete one is older than two intervals and an hour"}
     BackupContent:
       type: object
       description: What a backup has, or a restore brings back
@@ -6086,6 +6093,7 @@ components:
         fenced: {type: boolean, description: Whether the node is fenced}
         leaders: {type: integer, format: int32, description: Number of partitions that the node leads}
         load: {$ref: '#/components/schemas/LoadFigures'}
+        disk: {type: string, description: "ok, low with less than 15 % of free space, critical with less than 5 %, or unknown. Absent without load"}
         raft: {$ref: '#/components/schemas/RaftFigures'}
     MetricSample:
       type: object

@@ -35,8 +35,8 @@ test('a topic has one line for its recent rejections', () => {
     node: 1,
     type: 'records.rejected',
     at: ago(minutes),
-    sentence: `Topic ${topic} rejected records. ${reason}`,
-    details: { topic },
+    sentence: 'Any words.',
+    details: { topic, reason },
   });
   expect(lines(rejectionFindings([event('old', 20, 'A.'), event('a', 9, 'B.'), event('a', 2, 'C.')], NOW))).toEqual([
     'warning: Topic a rejected records 2 min ago. C.',
@@ -44,9 +44,9 @@ test('a topic has one line for its recent rejections', () => {
   const kept = {
     ...event('a', 1, ''),
     type: 'records.old-version',
-    sentence: 'Topic a stores posts with the older schema 1.',
+    details: { topic: 'a', schemaId: 1 },
   };
-  expect(lines(rejectionFindings([kept], NOW))).toEqual([`warning: ${kept.sentence}`]);
+  expect(lines(rejectionFindings([kept], NOW))).toEqual(['warning: Topic a stores posts with the older schema 1. To apply the newest one, set schema.value.version=latest.']);
 });
 
 test('disks are named before they are full', () => {

@@ -80,10 +80,13 @@ export function rejectionFindings(events: readonly Schema['Event'][], now: numbe
       ['records.rejected', 'records.old-version'].includes(type) && now - Date.parse(at) < REJECTIONS_MS,
   );
   const latest = new Map(recent.map((event) => [`${event.type} ${event.details?.topic}`, event]));
-  return [...latest.values()].map(({ at, sentence, details }) => ({
+  return [...latest.values()].map(({ type, at, details }) => ({
     level: 'warning',
     subject: `Topic ${details?.topic}`,
-    text: sentence.replace(/^Topic \S+ /, '').replace(/^rejected records/, `$& ${age(now - Date.parse(at))} ago`),
+    text: 
+      type === 'records.rejected'
+        ? `rejected records ${age(now - Date.parse(at))} ago. ${details?.reason ?? ''}`
+        : `stores posts with the older schema ${details?.schemaId}. To apply the newest one, set schema.value.version=latest.`,
     link: { to: '/topics/$topic/schemas', params: { topic: String(details?.topic) } },
     manual: 'use/schemas.html',
   }));

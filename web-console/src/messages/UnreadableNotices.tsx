@@ -9,7 +9,7 @@ export function UnreadableNotices({ topic, of }: { topic: string; of: Unreadable
   return (
     <>
       {of.slice(0, SHOWN).map(({ partition, problem }) => {
-        const next = /next readable offset is (\d+)/.exec(problem.detail)?.[1];
+        const next = problem.nextOffset?.toString();
         return (
           <div key={partition} className={`notice ${problem.retriable ? 'leader' : 'down'}`} role="alert">
             <strong>

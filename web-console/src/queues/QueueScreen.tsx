@@ -131,7 +131,7 @@ function History({ of: queue, at }: { of: Queue; at: number }) {
   );
 }
 
-function Details({ of: { topics, members, coordinator, configs } }: { of: Queue }) {
+function Details({ of: { topics, members, coordinator, configs, units } }: { of: Queue }) {
   return (
     <Panel title="Details">
       <dl className="facts">

@@ -79,7 +79,9 @@ public record ParsedTime(
         ZoneId known = offset.isPresent() ? offset.get() : zone == null && time.isEmpty() ? ZoneOffset.UTC : zone;
         return known == null || hasShortYear || Collections.frequency(dates.values(), date) < dates.size()
                 ? Optional.empty()
-                : Optional.of(date.atTime(time.orElse(LocalTime.MIDNIGHT)).atZone(known).toInstant());
+                : Optional.of(date.atTime(time.orElse(LocalTime.MIDNIGHT))
+                        .atZone(known)
+                        .toInstant());
     }
 
     public static boolean isAgo(String text) {

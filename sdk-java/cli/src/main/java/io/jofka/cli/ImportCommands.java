@@ -108,9 +108,9 @@ final class ImportCommands {
             try {
                 read(from, progress);
             } catch (JofkaException e) {
-                String why = main.errorMessage(e).replace("A gateway between this client and the node", "It");
                 String message = "The registry at " + source.address + " cannot be read, so nothing was imported. ";
-                throw new StoppedException(e.isRetriable() ? ExitCode.UNREACHABLE : ExitCode.of(e), message + why, e);
+                throw new StoppedException(
+                        e.isRetriable() ? ExitCode.UNREACHABLE : ExitCode.of(e), message + main.errorMessage(e), e);
             }
             progress.show("Checking the schemas");
             check(to);

@@ -18,7 +18,9 @@ final class JobSelection {
     @Parameters(index = "0", paramLabel = "QUEUE")
     String queue = "";
 
-    @Option(names = "--dry-run", description = "Only count them, and say whether it would cancel, run now, requeue or purge them.")
+    @Option(
+            names = "--dry-run",
+            description = "Only count them, and say whether it would cancel, run now, requeue or purge them.")
     boolean isDryRun;
 
     @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*")

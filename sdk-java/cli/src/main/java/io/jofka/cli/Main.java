@@ -9,6 +9,7 @@ import io.jofka.sdk.Profile;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.http.SocketTransport;
 import java.io.FileDescriptor;
@@ -263,8 +264,8 @@ final class Main {
         return switch (failure) {
             case Output.ClosedException gone -> ExitCode.CLOSED.number();
             case StoppedException stopped -> error(stopped.getMessage(), stopped.code());
-            case JofkaException silent
-            when !(silent instanceof ProblemException) && errorMessage(silent).contains("did not respond to GET") ->
+            case UnknownOutcomeException silent
+            when silent.isOfRead() ->
                 error(errorMessage(silent) + " Is this the REST port, and not Kafka's?", ExitCode.UNREACHABLE);
             case JofkaException rejected -> {
                 warn(rejected);

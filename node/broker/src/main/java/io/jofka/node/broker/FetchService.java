@@ -107,13 +107,12 @@ public interface FetchService {
 
     /** Result for one position. */
     sealed interface FetchOutcome {
-        /** Other nodes recognize a running load by this detail. */
         String LOADING =
                 "The records are still being loaded from the object store, or wait for memory that other readers hold.";
 
         /** Reports a running load as a rejection, so that no caller mistakes it for a gap or the log end. */
         static FetchOutcome loading(PartitionOffsets offsets) {
-            return new Rejected(Fault.REMOTE_UNAVAILABLE, LOADING, offsets);
+            return new Rejected(Fault.REMOTE_UNAVAILABLE, LOADING, offsets, -1, true, 0);
         }
 
         static boolean anyLoading(List<FetchOutcome> outcomes) {
@@ -126,7 +125,7 @@ public interface FetchService {
         }
 
         default boolean isLoading() {
-            return this instanceof Rejected rejected && rejected.detail().equals(LOADING);
+            return false;
         }
 
         /** Whether a load from the object store is running or has failed. */
@@ -157,10 +156,18 @@ public interface FetchService {
         /**
          * @param offsets {@link PartitionOffsets#UNKNOWN} if the partition is not on this node
          * @param readReplica the node to which {@link #fetchRackAware} redirects the consumer, or -1
+         * @param nextOffset with {@code RECORDS_LOST}: the first offset after the lost records; otherwise 0
          */
-        record Rejected(Fault fault, String detail, PartitionOffsets offsets, int readReplica) implements FetchOutcome {
+        record Rejected(
+                Fault fault,
+                String detail,
+                PartitionOffsets offsets,
+                int readReplica,
+                boolean isLoading,
+                long nextOffset)
+                implements FetchOutcome {
             public Rejected(Fault fault, String detail, PartitionOffsets offsets) {
-                this(fault, detail, offsets, -1);
+                this(fault, detail, offsets, -1, false, 0);
             }
         }
     }

@@ -181,7 +181,8 @@ public final class EffectiveConfigs {
                 && image.nodes().stream().filter(NodeImage::takesReplicas).count()
                         < Integer.parseInt(key.defaultValue());
         return isTooHigh
-                ? new ConfigKey(key.name(), key.type(), "1", key.check(), key.nodeKey(), key.effect(), key.doc())
+                ? new ConfigKey(
+                        key.name(), key.type(), "1", key.check(), key.nodeKey(), key.effect(), key.doc(), key.reason())
                 : key;
     }
 

@@ -265,20 +265,20 @@ final class PeerChannel {
             }
             if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
                 String reason = cause instanceof NotSslRecordException ? "it has no TLS" : cause.getMessage();
-                return new Network.NoResponse(name + PeerContacts.FAILED_HANDSHAKE + reason);
+                return new Network.FailedHandshake(name, reason);
             }
             if (cause instanceof Http2Exception
                     && String.valueOf(cause.getMessage()).contains("was not SETTINGS")) {
-                return new Network.NoResponse(name + PeerContacts.FAILED_HANDSHAKE
-                        + "it requires TLS, while this node lacks jofka.peer.tls=true, or that is no internal port");
+                return new Network.FailedHandshake(
+                        name,
+                        "it requires TLS, while this node lacks jofka.peer.tls=true, or that is no internal port");
             }
             if (cause instanceof UnknownHostException) {
                 return new Network.Unreachable(name + " cannot be reached: the host name is unknown");
             }
         }
         if (String.valueOf(status.getDescription()).contains("closed while performing TLS negotiation")) {
-            return new Network.NoResponse(
-                    name + PeerContacts.FAILED_HANDSHAKE + "it hangs up, as a node does that has no TLS");
+            return new Network.FailedHandshake(name, "it hangs up, as a node does that has no TLS");
         }
         return switch (status.getCode()) {
             case UNIMPLEMENTED, INVALID_ARGUMENT ->

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether each node answered the latest call to it. Thread-safe. */
 final class PeerContacts {
-    /** Stands between the name of a node and the cause. */
-    static final String FAILED_HANDSHAKE = " fails the TLS handshake: ";
-
     private static final System.Logger LOGGER = System.getLogger(PeerContacts.class.getName());
     private static final String ANSWERED = "";
 
@@ -29,7 +26,7 @@ final class PeerContacts {
             latest.put(node, outcome);
             if (outcome.equals(ANSWERED)) {
                 logged.remove(node);
-            } else if (outcome.contains(FAILED_HANDSHAKE) && logged.add(node)) {
+            } else if (failure instanceof Network.FailedHandshake && logged.add(node)) {
                 LOGGER.log(System.Logger.Level.WARNING, outcome);
             }
         }

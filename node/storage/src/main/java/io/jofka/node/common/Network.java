@@ -1,6 +1,7 @@
 package io.jofka.node.common;
 
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Port to the other nodes of the cluster: one request, one response, both opaque bytes that only the two endpoints
@@ -103,11 +104,20 @@ public interface Network {
     }
 
     /** The request may have been carried out: it timed out or the connection broke. */
-    final class NoResponse extends NetFailure {
+    sealed class NoResponse extends NetFailure permits FailedHandshake {
         private static final long serialVersionUID = 1L;
 
         public NoResponse(String message) {
             super(message);
+        }
+    }
+
+    /** The two nodes cannot set up TLS. */
+    final class FailedHandshake extends NoResponse {
+        private static final long serialVersionUID = 1L;
+
+        public FailedHandshake(String node, @Nullable String cause) {
+            super(node + " fails the TLS handshake: " + cause);
         }
     }
 

@@ -137,7 +137,10 @@ final class ForwardCodec {
             }
             case FetchOutcome.Diverged d -> result.setDiverged(of(d.end())).setOffsets(of(d.offsets()));
             case FetchOutcome.Rejected r ->
-                result.setRefused(rejection(r.fault(), r.detail())).setOffsets(of(r.offsets()));
+                result.setRefused(rejection(r.fault(), r.detail()))
+                        .setOffsets(of(r.offsets()))
+                        .setHasFailed(!r.isLoading())
+                        .setNextOffset(r.nextOffset());
         }
         return result.build();
     }
@@ -165,7 +168,12 @@ final class ForwardCodec {
             case DIVERGED -> new FetchOutcome.Diverged(of(result.getDiverged()), offsets);
             case REFUSED ->
                 new FetchOutcome.Rejected(
-                        fault(result.getRefused()), result.getRefused().getDetail(), offsets);
+                        fault(result.getRefused()),
+                        result.getRefused().getDetail(),
+                        offsets,
+                        -1,
+                        fault(result.getRefused()) == Fault.REMOTE_UNAVAILABLE && !result.getHasFailed(),
+                        result.getNextOffset());
             case OUTCOME_NOT_SET ->
                 new FetchOutcome.Rejected(Fault.INTERNAL, "The leader's response cannot be read.", offsets);
         };

@@ -213,8 +213,7 @@ final class LocalFetchService implements FetchService {
         try {
             return readData(reading, remote, leader, offsets, bytesLeft, atLeastOne, isolation);
         } catch (DamagedRecords e) {
-            DamageRejection why = DamageRejection.of(e, offsets.highWatermark());
-            reading.outcome = new FetchOutcome.Rejected(why.fault(), why.detail(), offsets);
+            reading.outcome = DamageRejection.of(e, offsets.highWatermark()).outcome(offsets);
             return true;
         } catch (StorageFailure e) {
             LeaderReplica.Offline offline = leader.offline();

@@ -171,7 +171,7 @@ record ReplicaReads(
     }
 
     private static Routed redirect(int node, PartitionOffsets offsets) {
-        return new Routed(new FetchOutcome.Rejected(Fault.NOT_LEADER, "", offsets, node), null);
+        return new Routed(new FetchOutcome.Rejected(Fault.NOT_LEADER, "", offsets, node, false, 0), null);
     }
 
     @Override
@@ -240,10 +240,10 @@ record ReplicaReads(
                     slice, offsets, filtered ? log.abortedIn(slice.baseOffset(), slice.nextOffset()) : List.of());
         } catch (StorageFailure e) {
             slice.close();
-            DamageRejection why = e instanceof DamagedRecords damage
-                    ? DamageRejection.of(damage, offsets.highWatermark())
-                    : new DamageRejection(Fault.STORAGE_OFFLINE, String.valueOf(e.getMessage()));
-            return new FetchOutcome.Rejected(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
+            return e instanceof DamagedRecords damage
+                    ? DamageRejection.of(damage, offsets.highWatermark()).outcome(PartitionOffsets.UNKNOWN)
+                    : new FetchOutcome.Rejected(
+                            Fault.STORAGE_OFFLINE, String.valueOf(e.getMessage()), PartitionOffsets.UNKNOWN);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Configuration keys of client metrics subscriptions (KIP-714). They are stored, but no metrics are collected. */
 public final class ClientMetricsConfigs {
-    private static final String NO_EFFECT = "No effect: client metrics are not collected.";
+    private static final String NO_EFFECT = "client metrics are not collected";
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
             row("interval.ms", ValueType.INT, "300000", new IntegerRange(100, 3_600_000))

@@ -7,6 +7,7 @@ import java.util.Optional;
  *
  * @param nodeKey key of the node or cluster default that applies if this key is not set; empty: none
  * @param doc plain text for the reference page
+ * @param reason why it has no effect; empty if it has one
  */
 public record ConfigKey(
         String name,
@@ -15,7 +16,8 @@ public record ConfigKey(
         ConfigCheck check,
         String nodeKey,
         Effect effect,
-        String doc) {
+        String doc,
+        String reason) {
     /** Value types, with Kafka's names. */
     public enum ValueType {
         BOOLEAN,

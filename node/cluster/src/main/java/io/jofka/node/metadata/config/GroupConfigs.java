@@ -76,9 +76,9 @@ public final class GroupConfigs {
                     "How often members report how far they have copied the state of tasks. A complete copy is reported"
                             + " immediately.");
 
-    private static final String AT_ONCE = "No effect: partitions are assigned immediately.";
-    private static final String TASKS_AT_ONCE = "No effect: tasks are assigned immediately.";
-    private static final String ONE_ASSIGNOR = "No effect: there is one assignor, which keeps tasks where they are.";
+    private static final String AT_ONCE = "partitions are assigned immediately";
+    private static final String TASKS_AT_ONCE = "tasks are assigned immediately";
+    private static final String ONE_ASSIGNOR = "there is one assignor, which keeps tasks where they are";
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
             SESSION_TIMEOUT,
@@ -97,7 +97,7 @@ public final class GroupConfigs {
             STANDBYS,
             WARMUPS,
             row("streams.rack.aware.assignment.tags", ValueType.LIST, "", new Any("any text"))
-                    .accepted("No effect: standby tasks are spread over processes, whatever their tags."),
+                    .accepted("standby tasks are spread over processes, whatever their tags"),
             STREAMS_SESSION_TIMEOUT,
             TASK_OFFSET_INTERVAL));
 

@@ -29,10 +29,11 @@ public record KeyRow(String name, ValueType type, String defaultValue, ConfigChe
     }
 
     public ConfigKey honoured(String doc) {
-        return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.HONOURED, doc);
+        return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.HONOURED, doc, "");
     }
 
-    public ConfigKey accepted(String doc) {
-        return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.ACCEPTED, doc);
+    public ConfigKey accepted(String reason) {
+        return new ConfigKey(
+                name, type, defaultValue, check, nodeKey, Effect.ACCEPTED, "No effect: " + reason + ".", reason);
     }
 }

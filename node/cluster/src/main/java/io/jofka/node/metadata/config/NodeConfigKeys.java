@@ -54,14 +54,9 @@ public final class NodeConfigKeys {
         return TABLE;
     }
 
-    /** Why a key is only accepted, as its description says; empty for other keys. */
+    /** Why a key is only accepted; empty for other keys. */
     public static Optional<String> reasonForNoEffect(String name) {
-        return TopicConfigKeys.table().keys().stream()
-                .filter(key -> key.nodeKey().equals(name))
-                .findFirst()
-                .or(() -> TABLE.key(name))
-                .filter(key -> key.effect() == Effect.ACCEPTED)
-                .map(key -> key.doc().replaceAll("^No effect: |\\.$", ""));
+        return TABLE.key(name).filter(key -> key.effect() == Effect.ACCEPTED).map(ConfigKey::reason);
     }
 
     private static List<ConfigKey> rows() {
@@ -117,13 +112,14 @@ public final class NodeConfigKeys {
                         key.nodeKey().equals("log.retention.ms") ? TopicConfigKeys.ANY_NUMBER : key.check(),
                         "",
                         key.effect(),
-                        "Default of the " + resource + " configuration " + key.name() + "."))
+                        "Default of the " + resource + " configuration " + key.name() + ".",
+                        key.reason()))
                 .toList();
     }
 
     /** Scripts for Kafka set these on a running broker, to give it more threads or to spare a disk. */
     private static List<ConfigKey> withoutEffect() {
-        String threads = "No effect: threads are created on demand.";
+        String threads = "threads are created on demand";
         return List.of(
                 intAtLeast("background.threads", "10", 1).accepted(threads),
                 intAtLeast("log.cleaner.threads", "1", 0).accepted(threads),
@@ -132,6 +128,6 @@ public final class NodeConfigKeys {
                 intAtLeast("num.recovery.threads.per.data.dir", "2", 1).accepted(threads),
                 intAtLeast("num.replica.fetchers", "1", 1).accepted(threads),
                 longAtLeast("replica.alter.log.dirs.io.max.bytes.per.second", Long.toString(Long.MAX_VALUE), 1)
-                        .accepted("No effect: a node has only one log directory."));
+                        .accepted("a node has only one log directory"));
     }
 }

@@ -84,21 +84,20 @@ public final class TopicConfigKeys {
                     .honoured("Whether queues may use the topic as their dead-letter topic."),
             row("file.delete.delay.ms", ValueType.LONG, "60000", ANY_TIME)
                     .defaultFrom("log.segment.delete.delay.ms")
-                    .accepted(
-                            "No effect: the files of a deleted segment are removed immediately; reads in progress continue."),
+                    .accepted("the files of a deleted segment are removed immediately; reads in progress continue"),
             longAtLeast("flush.messages", NEVER, 1)
                     .defaultFrom("log.flush.interval.messages")
-                    .accepted("No effect: durability determines when data is flushed."),
+                    .accepted("durability determines when data is flushed"),
             row("flush.ms", ValueType.LONG, NEVER, ANY_TIME)
                     .defaultFrom("log.flush.interval.ms")
-                    .accepted("No effect: durability determines when data is flushed."),
+                    .accepted("durability determines when data is flushed"),
             row("follower.replication.throttled.replicas", ValueType.LIST, "", new ReplicaList())
-                    .accepted("No effect: the throttle applies to all replicas that are being moved."),
+                    .accepted("the throttle applies to all replicas that are being moved"),
             intAtLeast("index.interval.bytes", "4096", 0)
                     .defaultFrom("log.index.interval.bytes")
                     .honoured("Bytes between two entries of the offset index."),
             row("leader.replication.throttled.replicas", ValueType.LIST, "", new ReplicaList())
-                    .accepted("No effect: the throttle applies to all replicas that are being moved."),
+                    .accepted("the throttle applies to all replicas that are being moved"),
             row("local.retention.bytes", ValueType.LONG, "-2", LOCAL)
                     .defaultFrom("log.local.retention.bytes")
                     .honoured(
@@ -112,13 +111,13 @@ public final class TopicConfigKeys {
                     .honoured("Maximum time before a record of a compacted topic is compacted."),
             row("max.decompressed.message.bytes", ValueType.INT, "2147483639", new IntegerRange(1, 2147483639))
                     .defaultFrom("max.decompressed.message.bytes")
-                    .accepted("No effect: all topics have the same limit on the decompressed size of a batch."),
+                    .accepted("all topics have the same limit on the decompressed size of a batch"),
             intAtLeast("max.message.bytes", "1048588", 0)
                     .defaultFrom("message.max.bytes")
                     .honoured("Maximum size of a record batch in bytes, after compression."),
             flag("message.downconversion.enable", "true")
                     .defaultFrom("log.message.downconversion.enable")
-                    .accepted("No effect: old record formats are not supported."),
+                    .accepted("old record formats are not supported"),
             row("message.timestamp.after.max.ms", ValueType.LONG, "3600000", ANY_TIME)
                     .defaultFrom("log.message.timestamp.after.max.ms")
                     .honoured("How far in the future the create time of a record may be."),
@@ -141,9 +140,7 @@ public final class TopicConfigKeys {
             intAtLeast("min.insync.replicas", "1", 1)
                     .defaultFrom("min.insync.replicas")
                     .honoured("Minimum number of in-sync replicas, including the leader, for a write with acks=all."),
-            flag("preallocate", "false")
-                    .defaultFrom("log.preallocate")
-                    .accepted("No effect: segments grow as they are written."),
+            flag("preallocate", "false").defaultFrom("log.preallocate").accepted("segments grow as they are written"),
             longAtLeast("remote.copy.lag.bytes", "-1", -1)
                     .defaultFrom("log.remote.copy.lag.bytes")
                     .honoured(
@@ -176,16 +173,16 @@ public final class TopicConfigKeys {
                     .honoured("Size in bytes at which a new segment is started."),
             intAtLeast("segment.index.bytes", "10485760", 4)
                     .defaultFrom("log.index.size.max.bytes")
-                    .accepted("No effect: indexes are not preallocated and grow with their segment."),
+                    .accepted("indexes are not preallocated and grow with their segment"),
             row("segment.jitter.ms", ValueType.LONG, "0", ANY_TIME)
                     .defaultFrom("log.roll.jitter.ms")
-                    .accepted("No effect: segments roll when they are written to, not all at the same time."),
+                    .accepted("segments roll when they are written to, not all at the same time"),
             longAtLeast("segment.ms", "604800000", 1)
                     .defaultFrom("log.roll.ms")
                     .honoured("Age at which a new segment is started, even if the current one is not full."),
             flag("unclean.leader.election.enable", "false")
                     .defaultFrom("unclean.leader.election.enable")
-                    .accepted("No effect: a replica that may lack records becomes leader only on explicit request.")));
+                    .accepted("a replica that may lack records becomes leader only on explicit request")));
 
     private TopicConfigKeys() {}
 

@@ -57,7 +57,8 @@ public record NodeGauges(
     }
 
     private static double isLow(List<LogDirectory> directories) {
-        return switch (DiskState.of(bytes(directories, LogDirectory::usableBytes), bytes(directories, LogDirectory::totalBytes))) {
+        return switch (DiskState.of(
+                bytes(directories, LogDirectory::usableBytes), bytes(directories, LogDirectory::totalBytes))) {
             case UNKNOWN -> Double.NaN;
             case OK -> 0;
             case LOW, CRITICAL -> 1;

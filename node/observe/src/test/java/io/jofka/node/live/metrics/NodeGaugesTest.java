@@ -105,9 +105,13 @@ class NodeGaugesTest {
     @Test
     void aDiskOfUnknownSizeIsNotReportedAsFull() {
         LogDirectory known = new LogDirectory(Path.of("log"), true, "", 1_000, 250);
-        assertThat(scrapedDisk(known), hasItems("jofka_disk_free_bytes 250.0", "jofka_disk_total_bytes 1000.0", "jofka_disk_low 0.0"));
+        assertThat(
+                scrapedDisk(known),
+                hasItems("jofka_disk_free_bytes 250.0", "jofka_disk_total_bytes 1000.0", "jofka_disk_low 0.0"));
         LogDirectory broken = new LogDirectory(Path.of("log"), false, "I/O error", 0, 0);
-        assertThat(scrapedDisk(broken), hasItems("jofka_disk_free_bytes NaN", "jofka_disk_total_bytes NaN", "jofka_disk_low NaN"));
+        assertThat(
+                scrapedDisk(broken),
+                hasItems("jofka_disk_free_bytes NaN", "jofka_disk_total_bytes NaN", "jofka_disk_low NaN"));
     }
 
     private static List<String> scrapedDisk(LogDirectory directory) {

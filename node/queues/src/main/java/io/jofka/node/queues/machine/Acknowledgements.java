@@ -139,9 +139,12 @@ record Acknowledgements(QueueState queue, long nowMs) {
             case REJECT ->
                 failPermanently(run, ack.getReason().isEmpty() ? "A worker rejected the record." : ack.getReason());
             case RELEASE ->
-                release(run, durationMs, ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason());
-            case GIVE_BACK ->
-                giveBack(run, durationMs.orElse(0), ack.getReason().isEmpty() ? run.reason : ack.getReason());
+                release(
+                        run,
+                        durationMs,
+                        ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason(),
+                        false);
+            case GIVE_BACK -> giveBack(run, durationMs.orElse(0), ack.getReason());
             case EXTEND -> queue.open.change(run, () -> run.timeMs = nowMs + durationMs.orElse(lockMs));
             case EXPIRE -> expire(run);
             case UNRECOGNIZED -> {}
@@ -159,31 +162,40 @@ record Acknowledgements(QueueState queue, long nowMs) {
     /** Releases the locked records that match. */
     void releaseAll(Predicate<InFlightRange> matches, String reason) {
         for (InFlightRange run : queue.open.locks.stream().filter(matches).toList()) {
-            release(run, OptionalLong.empty(), reason);
+            release(run, OptionalLong.empty(), reason, false);
         }
     }
 
     /** Releases the locked records that match, without counting their deliveries. */
     void giveBackAll(Predicate<InFlightRange> matches) {
         for (InFlightRange run : queue.open.locks.stream().filter(matches).toList()) {
-            giveBack(run, 0, run.reason);
+            giveBack(run, 0, "");
         }
     }
 
+    /** An empty reason keeps the earlier one. */
     private void giveBack(InFlightRange run, long delayMs, String reason) {
         queue.open.change(run, () -> {
             run.deliveries--;
-            delay(run, delayMs, reason);
+            run.hasLockExpired &= reason.isEmpty();
+            delay(run, delayMs, reason.isEmpty() ? run.reason : reason);
         });
     }
 
+    void expireLock(InFlightRange run) {
+        release(run, OptionalLong.empty(), "The lock expired.", true);
+    }
+
     /** Ends a failed delivery. */
-    void release(InFlightRange run, OptionalLong delayMs, String reason) {
+    private void release(InFlightRange run, OptionalLong delayMs, String reason, boolean hasLockExpired) {
         if (run.deliveries >= queue.settings().maxDeliveries()) {
             failPermanently(run, reason);
             return;
         }
-        queue.open.change(run, () -> delay(run, delayMs.orElseGet(() -> backoffMs(run)), reason));
+        queue.open.change(run, () -> {
+            run.hasLockExpired = hasLockExpired;
+            delay(run, delayMs.orElseGet(() -> backoffMs(run)), reason);
+        });
     }
 
     private long backoffMs(InFlightRange run) {

@@ -86,7 +86,7 @@ final class FinishedJobs {
             return "The queue no longer knows which records of partition " + partition.id.partition()
                     + " were cancelled before offset "
                     + queue.outcomes.horizon(partition)
-                    + ". Select later ones by their due time, or let the reset include cancelled records.";
+                    + ". Select later ones with 'dueSince', or reset it with 'includeCancelled'.";
         } else if (ended.is(JobOutcome.Kind.FINISHED)
                 && minuteMs < filterChangedMs
                 && !jobs.getOutcomesList().contains(JobOutcome.Kind.EXCLUDED)) {
@@ -95,7 +95,7 @@ final class FinishedJobs {
         } else if (jobs.hasSinceMs() && !ended.hasExactMinute()) {
             return "The queue knows when its records have finished only since "
                     + TimeText.of(minuteMs + JobOutcomes.MINUTE_MS)
-                    + ". Select earlier ones by their key, or by the due time for which they were scheduled, which misses jobs that were hurried, retried or late.";
+                    + ". Select earlier ones by their key, or with 'dueSince' by the time for which they were scheduled, which misses jobs that were hurried, retried or late.";
         }
         return LongStream.of(jobs.getSinceMs(), jobs.getBeforeMs())
                 .filter(boundMs -> boundMs > minuteMs && boundMs < minuteMs + JobOutcomes.MINUTE_MS)

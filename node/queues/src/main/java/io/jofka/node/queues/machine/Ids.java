@@ -76,6 +76,13 @@ public final class Ids {
         return hash(ByteBuffer.wrap(member.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /** Ranges that version 0.1.0 or an earlier one has stored say this only with their reason. */
+    public static boolean hasLockExpired(Range range) {
+        return range.hasLockExpired()
+                ? range.getLockExpired()
+                : range.getReason().equals("The lock expired.");
+    }
+
     /** Converts a span of scanned records that were never delivered to a range. */
     public static Range.Builder range(Partition partition, Span span, long nowMs) {
         boolean isDelayed = span.getDueMs() > nowMs;

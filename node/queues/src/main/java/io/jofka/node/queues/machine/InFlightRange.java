@@ -47,6 +47,8 @@ final class InFlightRange {
 
     Lock lock = Lock.NONE;
     String reason = "";
+    /** Whether that reason is an expired lock. */
+    boolean hasLockExpired;
     /** Whether it is dead, and the dead-letter topic has its value. */
     boolean isCopied;
     /** Whether a user has asked for it to be delivered next. Its next lock ends that. */
@@ -77,6 +79,7 @@ final class InFlightRange {
         run.isExpedited = stored.getExpedited();
         run.timeMs = range.getTimeMs();
         run.reason = range.getReason().isEmpty() ? "" : range.getReason();
+        run.hasLockExpired = Ids.hasLockExpired(range);
         if (stored.getLockId() != 0) {
             run.lock = new Lock(stored.getLockId(), stored.getHolder(), stored.getNode());
         }
@@ -125,6 +128,7 @@ final class InFlightRange {
         rest.timeMs = timeMs;
         rest.lock = lock;
         rest.reason = reason;
+        rest.hasLockExpired = hasLockExpired;
         count -= rest.count;
         bytes -= rest.bytes;
         return rest;
@@ -135,7 +139,7 @@ final class InFlightRange {
     }
 
     private Range.Builder storedRange() {
-        return Range.newBuilder()
+        Range.Builder range = Range.newBuilder()
                 .setPartition(partition.message)
                 .setFirst(first)
                 .setCount(count)
@@ -147,6 +151,7 @@ final class InFlightRange {
                 .setRepeat(isRepeat)
                 .setResentMs(resentMs)
                 .setReason(reason);
+        return reason.isEmpty() ? range : range.setLockExpired(hasLockExpired);
     }
 
     OpenRun stored() {

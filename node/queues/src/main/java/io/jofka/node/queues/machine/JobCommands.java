@@ -122,6 +122,7 @@ record JobCommands(QueueState queue, JobCommand command, long nowMs) {
                     run.deliveries = 0;
                     run.lock = InFlightRange.Lock.NONE;
                     run.reason = "";
+                    run.hasLockExpired = false;
                     run.isCopied = false;
                     // its last run has failed, so a purge must not make it look done
                     run.isRepeat = false;
@@ -194,7 +195,7 @@ record JobCommands(QueueState queue, JobCommand command, long nowMs) {
             return command.getVerb() == JobCommand.Verb.CANCEL ? "" : " was cancelled.";
         }
         return command.getVerb() == JobCommand.Verb.REQUEUE
-                ? " may have been cancelled. To resend it anyway, include cancelled records."
+                ? " may have been cancelled. To resend it anyway, add 'includeCancelled'."
                 : " is neither waiting nor dead.";
     }
 

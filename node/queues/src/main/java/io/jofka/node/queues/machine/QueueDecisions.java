@@ -18,7 +18,6 @@ import io.jofka.node.shard.Topics;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -138,7 +137,7 @@ final class QueueDecisions<T> {
         }
         OpenRecords open = queue.open;
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.locks) <= now.wallMs(); i++) {
-            acks.release(open.locks.first(), OptionalLong.empty(), QueueMachine.LOCK_EXPIRED);
+            acks.expireLock(open.locks.first());
         }
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.delays) <= now.wallMs(); i++) {
             InFlightRange due = open.delays.first();

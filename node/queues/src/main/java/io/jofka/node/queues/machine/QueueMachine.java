@@ -28,9 +28,6 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     /** Interval at which a queue checks its sessions and logs, and reports its metrics. */
     public static final int TICK_MS = 5_000;
 
-    /** The reason of a delivery whose worker has not responded. */
-    public static final String LOCK_EXPIRED = "The lock expired.";
-
     /** Why a request fails during a rolling upgrade. */
     public static final String OTHER_VERSION =
             "The coordinator of the queue runs another version of Jofka. Repeat the request when all nodes are upgraded.";

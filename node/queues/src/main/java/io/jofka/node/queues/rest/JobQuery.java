@@ -66,7 +66,8 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
             case "done", "resent" -> true;
             default -> false;
         };
-        Selected selected = hasEnded ? Selected.ENDED
+        Selected selected = hasEnded
+                ? Selected.ENDED
                 : fields.records() != null || fields.key() != null ? Selected.NAMED : Selected.OTHER;
         return discards ? selected.discard : selected.redrive;
     }
@@ -96,7 +97,8 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
             return () -> {
                 // counted first, since the dead jobs wait too after their redrive
                 long waiting = discards ? 0 : count(Set.of(State.READY, State.DELAYED), filter);
-                return change(verb() == Verb.CANCEL ? OPEN : FAILED, filter, isPreview).withWaiting(waiting);
+                return change(verb() == Verb.CANCEL ? OPEN : FAILED, filter, isPreview)
+                        .withWaiting(waiting);
             };
         }
         String name = BodyFields.choice("state", fields.state(), STATES.subList(0, STATES.size() - (discards ? 1 : 0)));
@@ -104,7 +106,8 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
     }
 
     private void check() {
-        boolean isFiltered = Stream.of(fields.state(), fields.key(), fields.reason(), fields.dueSince(), fields.dueBefore())
+        boolean isFiltered = Stream.of(
+                        fields.state(), fields.key(), fields.reason(), fields.dueSince(), fields.dueBefore())
                 .anyMatch(Objects::nonNull);
         if (Booleans.countTrue(isAll(), fields.records() != null, isFiltered) != 1) {
             throw BodyFields.invalid(
@@ -117,9 +120,11 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
         } else if (Boolean.TRUE.equals(fields.includeCancelled()) && !resends()) {
             throw BodyFields.invalid("/includeCancelled", "Only a resend of listed records takes this.");
         } else if (Stream.of("cancelled", "discarded", "skipped").anyMatch(removed -> removed.equals(fields.state()))) {
-            throw BodyFields.invalid("/state", "Removing records cannot be undone. To run single ones anew, list them in a redrive that resends cancelled records.")
-                    .suggest("resend", "includeCancelled");
-        } else if ((fields.finishedSince() != null || fields.finishedBefore() != null) && !"done".equals(fields.state())) {
+            throw BodyFields.invalid(
+                    "/state",
+                    "Removing records cannot be undone. To run single ones anew, list them in a redrive with 'resend' and 'includeCancelled'.");
+        } else if ((fields.finishedSince() != null || fields.finishedBefore() != null)
+                && !"done".equals(fields.state())) {
             throw BodyFields.invalid(
                     "/state", "A period in which records have finished needs a redrive with the state 'done'.");
         }
@@ -138,7 +143,8 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
     }
 
     private long count(Set<State> states, UnaryOperator<List<Range>> filter) {
-        return jobs.changeOpen(JobSteps.command(Verb.REQUEUE, states).build(), filter, true).records();
+        return jobs.changeOpen(JobSteps.command(Verb.REQUEUE, states).build(), filter, true)
+                .records();
     }
 
     private Supplier<RecordCount> inState(StateFilter state, boolean isPreview) {
@@ -158,10 +164,8 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
 
     private Supplier<RecordCount> replay(boolean isPreview) {
         if (fields.finishedSince() == null && fields.dueSince() == null && fields.key() == null) {
-            throw BodyFields.invalid(
-                    "/finishedSince",
-                    "Select finished records by the start of a period, or by a key.")
-.suggest("finishedSince", "dueSince", "key");
+            throw BodyFields.invalid("/finishedSince", "Select finished records by the start of a period, or by a key.")
+                    .suggest("finishedSince", "dueSince", "key");
         } else if (fields.reason() != null) {
             throw BodyFields.invalid("/reason", "A reason selects only records that are not done.");
         }

@@ -96,7 +96,9 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
                 (known.getUnscanned() > 0 || removed.isEstimate()) ? Boolean.TRUE : null,
                 removed.records() > 0 ? Long.valueOf(removed.records()) : null,
-                partitions == null ? null : Maps.filterValues(Maps.asMap(configs.keySet(), Units::unitOf), Objects::nonNull));
+                partitions == null
+                        ? null
+                        : Maps.filterValues(Maps.asMap(configs.keySet(), Units::unitOf), Objects::nonNull));
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */

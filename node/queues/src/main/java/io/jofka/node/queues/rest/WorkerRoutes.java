@@ -12,7 +12,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
-import io.jofka.node.queues.machine.QueueMachine;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
 import io.jofka.node.queues.proto.Exchange;
@@ -149,7 +149,7 @@ public final class WorkerRoutes {
 
         /** Whether this is the last attempt after one whose worker has not responded. */
         private boolean mayCrashWorker(Range range) {
-            return range.getReason().equals(QueueMachine.LOCK_EXPIRED)
+            return Ids.hasLockExpired(range)
                     && range.getDeliveries()
                             >= queues.catalog().settings(queue.name()).maxDeliveries();
         }

@@ -87,6 +87,6 @@ record PartitionRead(
         if (rejected.fault() == Fault.OFFSET_OUT_OF_RANGE && now.logStartOffset() >= 0) {
             return problem.extra(Map.of("logStartOffset", now.logStartOffset(), "highWatermark", now.highWatermark()));
         }
-        return problem;
+        return rejected.nextOffset() > 0 ? problem.extra(Map.of("nextOffset", rejected.nextOffset())) : problem;
     }
 }

@@ -88,8 +88,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
                 new TimeRange(cursor.numbers().getFirst(), cursor.numbers().getLast());
         if (params.has("order") && isNewest(params) != newest) {
             throw differsFromCursor("order");
-        } else if (params.text("to").filter(to -> !ParsedTime.isAgo(to)).isPresent()
-                && toMs(params) != times.toMs()) {
+        } else if (params.text("to").filter(to -> !ParsedTime.isAgo(to)).isPresent() && toMs(params) != times.toMs()) {
             throw differsFromCursor("to");
         }
         return bounded(request, cursor.positions(), times, newest);

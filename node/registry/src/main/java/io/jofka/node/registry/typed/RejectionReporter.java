@@ -30,7 +30,7 @@ final class RejectionReporter {
                     .publish(
                             "records.rejected",
                             "Topic " + topic + " rejected records. " + reason,
-                            Map.of("topic", topic));
+                            Map.of("topic", topic, "reason", reason));
         }
     }
 
@@ -41,7 +41,7 @@ final class RejectionReporter {
                             "records.old-version",
                             "Topic " + topic + " stores posts with the older schema " + schemaId
                                     + ", because a newer version would give them other types, field numbers or defaults. To apply it, set schema.value.version=latest.",
-                            Map.of("topic", topic));
+                            Map.of("topic", topic, "schemaId", schemaId));
         }
     }
 

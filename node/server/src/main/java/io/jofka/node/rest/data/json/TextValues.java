@@ -59,7 +59,9 @@ public final class TextValues {
 
     /** Null unless the text is a date or timestamp in ISO 8601. Without an offset, it is in UTC. */
     public static @Nullable Instant time(String text) {
-        return text.length() < DATE_LENGTH || text.charAt(4) != '-' ? null : ParsedTime.iso(text).orElse(null);
+        return text.length() < DATE_LENGTH || text.charAt(4) != '-'
+                ? null
+                : ParsedTime.iso(text).orElse(null);
     }
 
     /** For a text that has a {@link #time}. */
@@ -68,7 +70,9 @@ public final class TextValues {
     }
 
     public static @Nullable LocalTime timeOfDay(String text) {
-        return text.length() > 2 && text.charAt(2) == ':' ? ParsedTime.timeOfDay(text).orElse(null) : null;
+        return text.length() > 2 && text.charAt(2) == ':'
+                ? ParsedTime.timeOfDay(text).orElse(null)
+                : null;
     }
 
     /** Whether a condition holds for the JSON with its literals expanded, or for JSON in its strings, as envelopes have it. */
