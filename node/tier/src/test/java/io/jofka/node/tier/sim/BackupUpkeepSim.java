@@ -236,6 +236,20 @@ class BackupUpkeepSim {
         assertRestores();
     }
 
+    @Test
+    void aBackupIsOverdueAfterTwoIntervalsAndAnHour() {
+        Backups backups = start(WEEK_MS);
+        writeToAll("value");
+        backUpOnSchedule(backups);
+
+        world.pause(13 * INTERVAL_MS);
+        assertThat(backups.isOverdue(), is(false));
+        world.pause(2 * INTERVAL_MS);
+        assertThat(backups.isOverdue(), is(true));
+        backUpOnSchedule(backups);
+        assertThat(backups.isOverdue(), is(false));
+    }
+
     private List<String> states() {
         return new BackupStore(world.store, site.generation())
                 .list().stream().map(BackupStore.Listed::state).toList();
