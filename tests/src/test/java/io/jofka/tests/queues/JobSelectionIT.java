@@ -17,6 +17,7 @@ import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -221,6 +222,26 @@ class JobSelectionIT {
         queue.awaitCount("ready", 300);
 
         assertThat(queue.receive(300).size(), is(200));
+    }
+
+    @Test
+    void aDryRunNamesTheVerbOfTheReference() {
+        TestQueue queue = TestQueue.create(node.api(), "verbs", 1, SLOW);
+        queue.produce(1, _ -> "{'key':'k'}");
+        Map.of(
+                        "{'all':true}", "requeue purge",
+                        "{'reason':'timeout','key':'k'}", "requeue purge",
+                        "{'state':'resent'}", "requeue purge",
+                        "{'records':[{'topic':'verbs','partition':0,'offset':0}]}", "run-now cancel",
+                        "{'state':'ready','key':'k'}", "run-now cancel",
+                        "{'state':'dead','reason':'timeout'}", "requeue cancel",
+                        "{'dueSince':'1h'}", "requeue cancel")
+                .forEach((body, verbs) -> assertThat(
+                        body, verb(queue, "/redrive", body) + " " + verb(queue, "/discard", body), is(verbs)));
+    }
+
+    private static String verb(TestQueue queue, String operation, String body) {
+        return queue.post(operation + "?dryRun=true", body).json().path("verb").asText();
     }
 
     @Test
