@@ -46,7 +46,9 @@ test('a topic has one line for its recent rejections', () => {
     type: 'records.old-version',
     details: { topic: 'a', schemaId: 1 },
   };
-  expect(lines(rejectionFindings([kept], NOW))).toEqual(['warning: Topic a stores posts with the older schema 1. To apply the newest one, set schema.value.version=latest.']);
+  expect(lines(rejectionFindings([kept], NOW))).toEqual([
+    'warning: Topic a stores posts with the older schema 1. To apply the newest one, set schema.value.version=latest.',
+  ]);
 });
 
 test('disks are named before they are full', () => {
@@ -69,7 +71,8 @@ test('disks are named before they are full', () => {
 });
 
 test('a backup is a warning when the node says that it is overdue', () => {
-  const status = (minutes: number, overdue: boolean) => ({ lastBackupAt: ago(minutes), intervalMs: 300_000, overdue }) as Schema['BackupStatus'];
+  const status = (minutes: number, overdue: boolean) =>
+    ({ lastBackupAt: ago(minutes), intervalMs: 300_000, overdue }) as Schema['BackupStatus'];
   expect(lines([...backupFindings(status(16, false), NOW), ...backupFindings(status(120, true), NOW)])).toEqual([
     'fact: Backups: The last backup is 16 min old.',
     'warning: Backups: The last backup is 2 h old.',

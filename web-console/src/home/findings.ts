@@ -83,7 +83,7 @@ export function rejectionFindings(events: readonly Schema['Event'][], now: numbe
   return [...latest.values()].map(({ type, at, details }) => ({
     level: 'warning',
     subject: `Topic ${details?.topic}`,
-    text: 
+    text:
       type === 'records.rejected'
         ? `rejected records ${age(now - Date.parse(at))} ago. ${details?.reason ?? ''}`
         : `stores posts with the older schema ${details?.schemaId}. To apply the newest one, set schema.value.version=latest.`,

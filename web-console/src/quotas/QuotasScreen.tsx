@@ -59,7 +59,10 @@ export function QuotasScreen() {
                             ([limit, label, unit]) =>
                               quota.limits[limit] !== undefined && (
                                 <div key={limit}>
-                                  {label}: <strong>{formatConfigValue({ name: limit, unit }, String(quota.limits[limit]))}</strong>
+                                  {label}:{' '}
+                                  <strong>
+                                    {formatConfigValue({ name: limit, unit }, String(quota.limits[limit]))}
+                                  </strong>
                                 </div>
                               ),
                           )}
