@@ -48,7 +48,8 @@ public record ParsedTime(
                     + "\\h?(?:Z|UTC|GMT)?(?:(?<offset>(?<=[ZCT])|[-+]\\d\\d(?::?\\d\\d){0,2})(?:\\[[\\w/+:-]+])?)?)?",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern ISO = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
+            "(\\d{4})-(\\d\\d)-(\\d\\d)(?:[T ](?<hour>\\d\\d):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:\\.(?<fraction>\\d{1,9}))?)?"
+                    + "(?<offset>Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
     private static final Pattern AGO = Pattern.compile("-?(\\d[\\d.]{0,20} ?[a-z]{1,7})( ago)?");
 
     /**
@@ -69,9 +70,20 @@ public record ParsedTime(
         }
     }
 
-    /** Empty unless the text is a date or time in ISO 8601. Without an offset, it is in UTC. */
+    /** Empty unless the text is a date or time in ISO 8601. Without an offset, it is in UTC. Filters call this for each record. */
     public static Optional<Instant> iso(String text) {
-        return ISO.matcher(text).matches() ? parse(text).flatMap(parts -> parts.in(ZoneOffset.UTC)) : Optional.empty();
+        Matcher parts = ISO.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        try {
+            LocalTime time = parts.group("hour") == null ? LocalTime.MIDNIGHT : time(parts, null);
+            ZoneOffset offset = ZoneOffset.of(Objects.requireNonNullElse(parts.group("offset"), "Z"));
+            return date(parts.group(1), parts.group(2), parts.group(3))
+                    .map(date -> date.atTime(time).toInstant(offset));
+        } catch (DateTimeException noSuchTime) {
+            return Optional.empty();
+        }
     }
 
     private Optional<Instant> in(@Nullable ZoneId zone) {
@@ -96,7 +108,7 @@ public record ParsedTime(
     public static Optional<LocalTime> timeOfDay(String text) {
         Matcher parts = TIME_OF_DAY.matcher(text);
         try {
-            return parts.matches() ? Optional.of(time(parts)) : Optional.empty();
+            return parts.matches() ? Optional.of(time(parts, parts.group("half"))) : Optional.empty();
         } catch (DateTimeException noSuchTime) {
             return Optional.empty();
         }
@@ -119,7 +131,8 @@ public record ParsedTime(
                 .ifPresent(date -> dates.put(Order.MDY, date));
         date(first, second, third).ifPresent(date -> dates.put(Order.YMD, date));
         try {
-            Optional<LocalTime> time = parts.group("hour") == null ? Optional.empty() : Optional.of(time(parts));
+            Optional<LocalTime> time =
+                    parts.group("hour") == null ? Optional.empty() : Optional.of(time(parts, parts.group("half")));
             Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
                     .map(given -> given.isEmpty() ? ZoneOffset.UTC : ZoneOffset.of(given));
             return dates.isEmpty()
@@ -162,9 +175,8 @@ public record ParsedTime(
                 .orElse(0);
     }
 
-    private static LocalTime time(Matcher parts) {
+    private static LocalTime time(Matcher parts, @Nullable String half) {
         int hour = Integer.parseInt(parts.group("hour"));
-        String half = parts.group("half");
         if (half != null) {
             hour = ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(hour) % 12 + (half.equalsIgnoreCase("P") ? 12 : 0);
         }
