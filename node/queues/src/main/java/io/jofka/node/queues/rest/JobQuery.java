@@ -42,34 +42,15 @@ record JobQuery(JobControl jobs, DeadRecords fields, boolean discards) {
     private static final List<String> STATES =
             List.of("ready", "delayed", "scheduled", "retrying", "dying", "dead", "resent", "done");
 
-    /** The verbs of a redrive and of a discard, as in the table of docs/reference/queues.md. */
-    private enum Selected {
-        /** Jobs that have ended before: dead or done ones, and repeats. */
-        ENDED(Verb.REQUEUE, Verb.PURGE),
-        /** Open jobs, by their addresses or their key. */
-        NAMED(Verb.RUN_NOW, Verb.CANCEL),
-        /** Open jobs, by their state or due time. */
-        OTHER(Verb.REQUEUE, Verb.CANCEL);
-
-        private final Verb redrive;
-        private final Verb discard;
-
-        Selected(Verb redrive, Verb discard) {
-            this.redrive = redrive;
-            this.discard = discard;
-        }
-    }
-
+    /** The table of verbs in docs/reference/queues.md, row by row. */
     Verb verb() {
-        boolean hasEnded = switch (fields.state()) {
-            case null -> isAll() || resends() || fields.reason() != null;
-            case "done", "resent" -> true;
-            default -> false;
-        };
-        Selected selected = hasEnded
-                ? Selected.ENDED
-                : fields.records() != null || fields.key() != null ? Selected.NAMED : Selected.OTHER;
-        return discards ? selected.discard : selected.redrive;
+        String state = fields.state();
+        if (state == null ? isAll() || resends() || fields.reason() != null : state.matches("done|resent")) {
+            return discards ? Verb.PURGE : Verb.REQUEUE;
+        } else if (fields.records() != null || fields.key() != null) {
+            return discards ? Verb.CANCEL : Verb.RUN_NOW;
+        }
+        return discards ? Verb.CANCEL : Verb.REQUEUE;
     }
 
     /** All outcomes that can be opened again, or those that cannot have been a cancellation. */
