@@ -144,6 +144,9 @@ public final class BackupFeature implements NodeFeature {
         Gauge.builder("jofka.backup.interval.seconds", () -> backups.intervalMs() / 1000.0)
                 .description("Time between scheduled backups; 0 without them")
                 .register(metrics);
+        Gauge.builder("jofka.backup.overdue", () -> backups.isOverdue() ? 1 : 0)
+                .description("1 while a scheduled backup is overdue")
+                .register(metrics);
     }
 
     @Override
