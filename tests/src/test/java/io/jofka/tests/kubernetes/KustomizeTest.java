@@ -34,7 +34,6 @@ class KustomizeTest {
             "small", "replicas=1",
             "components/tls", "tls.enabled=true",
             "components/users", "security.enabled=true",
-            "components/peer-tls-optional", "security.peerTls=optional",
             "components/outside", "outside.kafkaHost=kafka-{node}.example.org",
             "components/monitor", "monitoring.enabled=true,monitoring.alerts=false",
             "components/openshift", "openshift=true");
@@ -79,7 +78,6 @@ class KustomizeTest {
         "small, base",
         "components/tls, base",
         "components/users, components/tls",
-        "components/peer-tls-optional, components/users",
         "components/outside, base",
         "components/monitor, base",
         "components/openshift, base"
@@ -103,7 +101,7 @@ class KustomizeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"base, tls users peer-tls-optional outside openshift", "base, monitor", "small, openshift tls users"})
+    @CsvSource({"base, tls users outside openshift", "base, monitor", "small, openshift tls users"})
     void kustomizeCombinesComponentsAsTheChartDoes(String start, String names, @TempDir Path scratch)
             throws IOException {
         List<String> components =
