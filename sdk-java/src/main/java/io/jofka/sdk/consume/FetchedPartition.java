@@ -15,7 +15,7 @@ import java.util.UUID;
  * The part of a fetch response for one partition, in the format {@code application/vnd.jofka.partition-batches}.
  *
  * @param problem present if there are no batches because of an error
- * @param topicId absent unless it was requested, and from nodes of earlier versions
+ * @param topicId absent unless it was requested
  */
 public record FetchedPartition(
         long nextOffset,

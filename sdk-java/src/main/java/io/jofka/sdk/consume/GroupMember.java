@@ -167,15 +167,7 @@ final class GroupMember implements AutoCloseable {
     }
 
     private Membership release(String cursor, List<TopicPartitions> released) {
-        try {
-            return post("/heartbeat", Map.of("cursor", cursor, "positions", true, "released", released), TIMEOUT);
-        } catch (ProblemException e) {
-            if (!e.is(Fault.INVALID_BODY)) {
-                throw e;
-            }
-            // older nodes can only release all revoked partitions, even those that this member does not know of yet
-            return post("/heartbeat", Map.of("cursor", cursor, "positions", true, "settled", true), TIMEOUT);
-        }
+        return post("/heartbeat", Map.of("cursor", cursor, "positions", true, "released", released), TIMEOUT);
     }
 
     /** Changes the state, whatever it is, and returns the new one. */

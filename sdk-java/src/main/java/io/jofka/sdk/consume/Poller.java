@@ -1,9 +1,7 @@
 package io.jofka.sdk.consume;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.runtime.RateLimitedLog;
 import io.jofka.sdk.runtime.Threads;
 import io.jofka.sdk.runtime.Timeouts;
@@ -258,23 +256,7 @@ public final class Poller implements AutoCloseable {
         if (to == null) {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
-        send(
-                fetcher.withBuffer(buffer -> buffer.withTopicIds(offsets)),
-                positions -> to.commit(positions, transaction));
-    }
-
-    private static void send(List<FetchPosition> offsets, Consumer<List<FetchPosition>> request) {
-        try {
-            request.accept(offsets);
-        } catch (ProblemException e) {
-            if (!e.is(Fault.INVALID_BODY) || offsets.stream().allMatch(at -> at.topicId() == null)) {
-                throw e;
-            }
-            // during an upgrade, the node may be older than the one that has told the ids
-            request.accept(offsets.stream()
-                    .map(at -> new FetchPosition(at.topic(), at.partition(), at.offset(), null))
-                    .toList());
-        }
+        to.commit(fetcher.withBuffer(buffer -> buffer.withTopicIds(offsets)), transaction);
     }
 
     /** The transaction with these offsets was committed. */
@@ -324,7 +306,7 @@ public final class Poller implements AutoCloseable {
         CompletableFuture<Void> next = commits.handle((done, failed) -> failed)
                 .thenAcceptAsync(
                         before -> {
-                            send(positions, to::commit);
+                            to.commit(positions);
                             committed.putAll(copy);
                             onCommit.accept(copy);
                         },

@@ -78,7 +78,7 @@ public final class TransactionOwner {
             }
             if (!hasSentCommit) {
                 throw new UnknownOutcomeException(
-                        "The transaction was committed by a request from elsewhere, and may be incomplete. Upgrade all nodes, and give each process a transactional id of its own.",
+                        "The transaction was committed by a request from elsewhere, and may be incomplete. Give each process a transactional id of its own.",
                         e);
             }
             commit();

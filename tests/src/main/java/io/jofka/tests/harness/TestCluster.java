@@ -222,8 +222,13 @@ public final class TestCluster implements AutoCloseable {
     /** Stops a node and starts it with another build. */
     public void replace(int id, Path jar) {
         node(id).stop();
-        builds.put(id, jar);
+        install(id, jar);
         start(id);
+    }
+
+    /** Sets the build for the next start of a node. */
+    public void install(int id, Path jar) {
+        builds.put(id, jar);
     }
 
     public TestNode node(int id) {

@@ -14,10 +14,10 @@ import java.util.Map;
 
 /** The node of a release, built from the repository's history into {@code tests/target}. */
 final class EarlierBuild {
-    static final String LAST = "bd1170c4";
+    /** Version 0.1.0, the oldest that can be upgraded node by node. */
+    static final String LAST = "27c6dcba6";
 
-    /** The first one with queues. */
-    static final String BEFORE_LAST = "e0bec2af";
+    static final String BEFORE_LAST = "bd1170c4";
 
     private static final Duration DEADLINE = Duration.ofMinutes(15);
     private static final String BUILD = """
@@ -28,10 +28,10 @@ final class EarlierBuild {
 
     private EarlierBuild() {}
 
-    /** Its jar, or the one that {@code -Djofka.earlier.jar} names. The libraries are beside it. */
+    /** Its jar, or for the last release the one that {@code -Djofka.earlier.jar} names. The libraries are beside it. */
     static Path jar(String commit) {
         String given = System.getProperty("jofka.earlier.jar");
-        if (given != null) {
+        if (given != null && commit.equals(LAST)) {
             return Path.of(given);
         }
         Path built = Folders.target().resolve("node-" + commit);

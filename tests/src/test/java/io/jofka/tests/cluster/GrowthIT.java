@@ -281,7 +281,7 @@ class GrowthIT {
     @Test
     void aSingleNodeOfTheLastReleaseGrowsIntoThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth-earlier", NodeProcess::start)) {
-            cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar(EarlierBuild.BEFORE_LAST)));
+            cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar(EarlierBuild.LAST)));
             GrowthUnderLoadIT.underLoad(cluster, target -> {
                 cluster.growToThree();
                 GrowthUnderLoadIT.killInTurn(cluster, THREE, target, false);

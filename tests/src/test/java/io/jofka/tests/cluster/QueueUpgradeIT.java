@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The queues of a release keep their jobs, outcomes and schedules while its nodes are replaced under load, and one goes back. */
+/** The queues of a release keep their jobs, outcomes and schedules while its nodes are upgraded under load: one by one, or all at once for an older release. */
 @Tag("cluster")
 @Tag("extended")
 class QueueUpgradeIT {
@@ -95,14 +95,13 @@ class QueueUpgradeIT {
     @ValueSource(strings = {EarlierBuild.LAST, EarlierBuild.BEFORE_LAST})
     void jobsOutcomesAndSchedulesStay(String release) {
         Path earlier = EarlierBuild.jar(release);
-        boolean hasOutcomes = release.equals(EarlierBuild.LAST);
         try (TestCluster cluster = TestCluster.start(
                 "upgrade-queues",
                 3,
                 options -> options.withLongSessions().withProperty("jofka.queues.partitions", "3"),
                 earlier)) {
             cluster.ids().forEach(id -> nodes.add(cluster.node(id).api()));
-            queues().forEach(queue -> prepare(cluster, queue, hasOutcomes));
+            queues().forEach(queue -> prepare(cluster, queue));
             AtomicBoolean isLoaded = new AtomicBoolean(true);
             List<String> produced = new CopyOnWriteArrayList<>();
             CompletableFuture<?> load = CompletableFuture.runAsync(
@@ -116,7 +115,13 @@ class QueueUpgradeIT {
                         }
                     },
                     work -> Thread.ofVirtual().start(work));
-            List<Integer> order = List.of(1, 2, 2, 2, 3);
+            if (release.equals(EarlierBuild.BEFORE_LAST)) {
+                Await.until(DEADLINE, "some jobs have ended", () -> load.isDone() || states.size() > 7 * QUEUES);
+                UpgradeIT.stopAll(cluster);
+                cluster.ids().forEach(id -> cluster.install(id, NodeProcess.jar()));
+                cluster.startAll();
+            }
+            List<Integer> order = release.equals(EarlierBuild.LAST) ? List.of(1, 2, 2, 2, 3) : List.of(2, 3);
             for (int step = 0; step < order.size(); step++) {
                 cluster.replace(order.get(step), step == 2 ? earlier : NodeProcess.jar());
                 queues().forEach(queue -> cluster.awaitInSync(queue, 3));
@@ -130,7 +135,7 @@ class QueueUpgradeIT {
                 queues().forEach(this::work);
                 return states.keySet().containsAll(produced);
             });
-            for (String queue : hasOutcomes ? queues() : List.<String>of()) {
+            for (String queue : queues()) {
                 checkSchedule(queue);
             }
             // the coordinators load the present format
@@ -138,20 +143,18 @@ class QueueUpgradeIT {
             states.forEach((job, state) -> assertThat(
                     job,
                     send(api -> api.get(job)).path("state").asText(),
-                    hasOutcomes || !state.equals("done") ? is(state) : oneOf(state, "finished")));
+                    is(state)));
         }
     }
 
-    private void prepare(TestCluster cluster, String queue, boolean hasOutcomes) {
+    private void prepare(TestCluster cluster, String queue) {
         cluster.createTopic(queue, 1, 3, Map.of());
         var _ = send(api -> api.put("/queues/" + queue, "{\"topics\":[\"" + queue + "\"]}"));
         states.put(produce(queue, "{'delayMs':86400000}"), "delayed");
-        if (hasOutcomes) {
             states.put(produce(queue, "{'key':'gone','delayMs':86400000}"), "cancelled");
             var _ = post("/queues/" + queue + "/discard", "{'key':'gone'}");
             var _ = send(api ->
                     api.put("/queues/" + queue + "/schedules/tick", "{\"cron\":\"* * * * * *\",\"value\":\"tick\"}"));
-        }
     }
 
     /** Each second has one record, also after the first change in the present format. */

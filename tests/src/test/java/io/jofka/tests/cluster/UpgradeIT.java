@@ -1,5 +1,10 @@
 package io.jofka.tests.cluster;
 
+import static org.hamcrest.Matchers.matchesPattern;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.jofka.tests.harness.Background;
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
@@ -19,32 +24,43 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of {@linkplain EarlierBuild a release} is upgraded node by node under load. */
+/** A cluster of {@linkplain EarlierBuild a release} is upgraded: node by node from version 0.1.0, and after a stop from an older one. */
 @Tag("cluster")
 @Tag("extended")
 class UpgradeIT {
-    private final Path earlier = EarlierBuild.jar(EarlierBuild.BEFORE_LAST);
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
+private static final String STEPS = "from before 0.1.0, which cannot be upgraded node by node. Stop all nodes";
 
-    @Test
-    void nodesAreUpgradedOneByOneAndOneGoesBack() {
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "12, true", "12, false"})
+    void nodesAreUpgradedOneByOneAndOneGoesBack(int level, boolean isControllerFirst) {
+        Path earlier = EarlierBuild.jar(EarlierBuild.LAST);
         try (TestCluster cluster = TestCluster.start("upgrade", 3, NodeOptions::withLongSessions, earlier)) {
+            if (level == 12) {
+                cluster.node(1).api().post("/raft/finish-upgrade", "").orFail();
+            }
             UnderLoad.run(cluster, "upgraded", clients -> {
-                replace(cluster, 1, NodeProcess.jar());
-                clients.burst();
-                replace(cluster, 2, NodeProcess.jar());
-                clients.burst();
-                replace(cluster, 2, earlier);
-                clients.burst();
-                replace(cluster, 2, NodeProcess.jar());
-                clients.burst();
-                replace(cluster, 3, NodeProcess.jar());
+                int controller = cluster.controller();
+                List<Integer> order = new ArrayList<>(cluster.others(controller));
+                order.add(isControllerFirst ? 0 : order.size(), controller);
+                assertThat(level(cluster, controller), is(level));
+                for (int node : order) {
+                    clients.burst();
+                    replace(cluster, node, NodeProcess.jar());
+                    assertThat(level(cluster, node), is(12));
+                    if (node == order.getFirst()) {
+                        clients.burst();
+                        replace(cluster, node, earlier);
+                        replace(cluster, node, NodeProcess.jar());
+                    }
+                }
             });
         }
     }
 
     @Test
     void idempotencyKeysHoldAtEveryNodeOfAMixedCluster() {
-        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, NodeOptions::withLongSessions, earlier)) {
+        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, NodeOptions::withLongSessions, EarlierBuild.jar(EarlierBuild.LAST))) {
             cluster.createTopic("upgraded", 1, 3, Map.of());
             List<String> keys = new ArrayList<>();
             sendEverywhere(cluster, keys);
@@ -56,46 +72,68 @@ class UpgradeIT {
     }
 
     @Test
-    void aKilledNodeGoesBackAfterOneCleanStop() {
-        try (TestCluster cluster = TestCluster.start("upgrade-killed", 1, earlier)) {
-            cluster.createTopic("upgraded", 1, 1, Map.of());
-            Path journal = cluster.options(1).data().resolve("log/journal.0");
-            List<String> keys = List.of("a", "b", "c", "d", "e", "f");
-            keys.subList(0, 3).forEach(key -> offsetOf(cluster, 1, key));
-            boolean earlierHasJournal = Files.exists(journal);
-            cluster.replace(1, NodeProcess.jar());
-            keys.subList(3, 6).forEach(key -> offsetOf(cluster, 1, key));
-            cluster.process(1).kill();
-            assertThat(Files.exists(journal), is(true));
-            if (!earlierHasJournal) {
-                assertThat(
-                        NodeProcess.startRefused(cluster.options(1), earlier, Duration.ofSeconds(60)),
-                        containsString("has format 2"));
-            }
+    void anOlderClusterRejectsEachWrongOrderAndUpgradesAfterAStop() {
+        Path older = EarlierBuild.jar(EarlierBuild.BEFORE_LAST);
+        try (TestCluster cluster = TestCluster.start("upgrade-older", 3, NodeOptions::withLongSessions, older)) {
+            cluster.createTopic("upgraded", 1, 3, Map.of());
+            List<String> keys = new ArrayList<>();
+            sendEverywhere(cluster, keys);
 
+            cluster.node(1).stop();
+            assertThat(NodeProcess.startRefused(cluster.options(1), DEADLINE), containsString("The nodes [2, 3] run a version of Jofka " + STEPS));
             cluster.start(1);
-            cluster.replace(1, earlier);
+            cluster.awaitInSync("upgraded", 3);
+            assertThat(level(cluster, 1), is(1));
+            sendEverywhere(cluster, keys);
 
-            assertThat(offsetOf(cluster, 1, "next"), is(keys.size()));
+            stopAll(cluster);
+            cluster.others(3).forEach(id -> cluster.install(id, NodeProcess.jar()));
+            Background.forEach(cluster.others(3), cluster::start);
+            assertThat(NodeProcess.startRefused(cluster.options(3), older, DEADLINE), matchesPattern("(?s).*level 12, which [^\\n]* does not support: upgrade it.*"));
+            cluster.install(3, NodeProcess.jar());
+            cluster.start(3);
+            cluster.awaitInSync("upgraded", 3);
+            sendEverywhere(cluster, keys);
         }
     }
 
+    /** The upgraded node is the active controller at once, so no old controller can reject it. */
     @Test
-    void schemasWaitForTheLastNode() {
-        try (TestCluster cluster = TestCluster.start("upgrade-schemas", 3, NodeOptions::withLongSessions, earlier)) {
-            cluster.createTopic("upgraded", 1, 3, Map.of());
-            boolean earlierHasRegistry = cluster.node(1).api().get("//subjects").status() == 200;
-            for (int node : cluster.ids()) {
-                replace(cluster, node, NodeProcess.jar());
-                Rest api = cluster.node(node).api();
-                for (Rest.Answer answer : List.of(
-                        api.post("//subjects/typed-value/versions", "{\"schema\":\"\\\"int\\\"\"}"),
-                        api.post(
-                                "/topics", "{\"name\":\"typed" + node + "\",\"configs\":{\"schema.value\":\"id\"}}"))) {
-                    assertThat(answer.text(), answer.status() / 100 == 2, is(earlierHasRegistry || node == 3));
-                }
-            }
+    void theOnlyControllerDoesNotStopAnOlderBroker() {
+        Path older = EarlierBuild.jar(EarlierBuild.BEFORE_LAST);
+        String peers = "server.cluster.peers";
+        try (TestCluster cluster = TestCluster.start("upgrade-controller", 2,
+                options -> options.withLongSessions().withProperty(peers, options.properties().get(peers).replaceAll(",.*", "")), older)) {
+            cluster.createTopic("upgraded", 1, 2, Map.of());
+            List<String> keys = new ArrayList<>();
+            sendEverywhere(cluster, keys);
+
+            cluster.node(1).stop();
+            assertThat(NodeProcess.startRefused(cluster.options(1), DEADLINE), containsString("The nodes [2] run a version of Jofka " + STEPS));
+            assertThat(cluster.runs(2), is(true));
+            // a build without a journal can open only a directory that was closed
+            assertThat(Files.exists(cluster.options(1).data().resolve("log/journal.0")), is(false));
+            cluster.start(1);
+            cluster.awaitInSync("upgraded", 2);
+            sendEverywhere(cluster, keys);
+
+            stopAll(cluster);
+            cluster.ids().forEach(id -> cluster.install(id, NodeProcess.jar()));
+            cluster.startAll();
+            cluster.awaitInSync("upgraded", 2);
+            sendEverywhere(cluster, keys);
         }
+    }
+
+    static void stopAll(TestCluster cluster) {
+        Background.forEach(cluster.ids().stream().filter(cluster::runs).toList(), id -> cluster.node(id).stop());
+    }
+
+    private static int level(TestCluster cluster, int node) {
+        return cluster.node(node).api().get("/raft/log?type=feature").orFail().json().findValues("level").stream()
+                .mapToInt(JsonNode::asInt)
+                .max()
+                .orElseThrow();
     }
 
     /** Each node gets a new key, then all keys so far. The offset of a key is its place in the list. */

@@ -19,12 +19,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Voters are changed by requests, with the settings of earlier versions: a fourth controller takes the place of one of three. */
+/** Voters are changed by requests: a fourth controller takes the place of one of three. */
 @Tag("cluster")
 @Tag("extended")
 class VotersIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final String GATE = "jofka.controller.voters-may-change";
 
     private static Set<Integer> voters(Rest api) {
         Set<Integer> ids = new TreeSet<>();
@@ -49,8 +48,7 @@ class VotersIT {
 
     @Test
     void aFourthControllerTakesThePlaceOfOneOfThree() {
-        try (TestCluster cluster = TestCluster.start(
-                "voters", 3, options -> options.withLongSessions().withProperty(GATE, "true"))) {
+        try (TestCluster cluster = TestCluster.start("voters", 3, NodeOptions::withLongSessions)) {
             cluster.createTopic("before", 3, 3, Map.of());
             int port = Ports.pair();
             String peers =
@@ -59,7 +57,6 @@ class VotersIT {
                     .withProperty("server.node-id", "4")
                     .withProperty("server.cluster.peers", peers)
                     .withProperty("jofka.cluster.id", "voters")
-                    .withProperty(GATE, "true")
                     .withProperty("jofka.peer.port", Integer.toString(port));
             try (NodeProcess fourth = NodeProcess.start(options)) {
                 assertThat(voters(fourth.api()), is(Set.of(1, 2, 3)));

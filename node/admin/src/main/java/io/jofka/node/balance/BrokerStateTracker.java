@@ -59,7 +59,7 @@ final class BrokerStateTracker {
         }
         Set<Integer> gone = lostBrokers();
         return image.nodes().stream()
-                .filter(node -> node.metadataLevel() < MetadataLevel.supported()
+                .filter(node -> node.metadataLevel() < MetadataLevel.SUPPORTED
                         && (node.controller() || !gone.contains(node.id())))
                 .findFirst()
                 .map(node -> "Node " + node.id() + " has not been upgraded");

@@ -59,13 +59,12 @@ final class BalancerTest {
     }
 
     @Test
-    void aNewBrokerGetsItsShareWithTheFewestCopiesAndTheLevelStays() {
+    void aNewBrokerGetsItsShareWithTheFewestCopies() {
         waits(30, "Node 4 came online less than 30 s ago");
         cluster.runUntilBalanced();
         assertThat(cluster.replicasOn(4), is(9));
         assertThat(cluster.copies, is(9));
         assertThat(cluster.events, contains("balance.started", "balance.finished"));
-        assertThat(kit.image.metadataLevel(), is(1));
     }
 
     @Test
@@ -101,7 +100,6 @@ final class BalancerTest {
         List.of(0, 1, 3).forEach(number -> cluster.pinned.put(new TopicPartition(id, number), List.of(1)));
         cluster.runUntilBalanced();
         assertThat(cluster.status().pinned(), is(3));
-        assertThat(kit.image.metadataLevel(), is(1));
     }
 
     @Test
@@ -176,7 +174,8 @@ final class BalancerTest {
 
     @Test
     void nothingMovesDuringAnUpgrade() {
-        cluster.start(2, "", Map.of());
+        kit.replay(new MetadataRecord.NodeRegistered(new NodeImage(
+                2, kit.image.node(2).orElseThrow().incarnation(), true, false, false, "", Map.of(), List.of())));
         waits(200, "Node 2 has not been upgraded");
     }
 

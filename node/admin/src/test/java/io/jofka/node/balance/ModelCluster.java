@@ -102,12 +102,10 @@ final class ModelCluster implements BalancedCluster {
     }
 
     void start(int id, String rack) {
-        start(id, rack, NodeImage.withLevel(Map.of()));
-    }
 
-    void start(int id, String rack, Map<String, NodeImage.Endpoint> endpoints) {
         UUID life = new UUID(id, kit.image.index());
-        kit.run(RegisterNode.of(kit.image, new NodeImage(id, life, true, false, true, rack, endpoints, List.of())));
+        kit.run(RegisterNode.of(
+                kit.image, new NodeImage(id, life, true, false, true, rack, NodeImage.withLevel(Map.of()), List.of())));
         kit.run(new FenceNode(id, life, false));
     }
 

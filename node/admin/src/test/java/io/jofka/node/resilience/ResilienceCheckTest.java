@@ -27,8 +27,15 @@ final class ResilienceCheckTest {
     @BeforeEach
     void start() {
         for (int id : ALL) {
-            NodeImage node =
-                    new NodeImage(id, new UUID(0, id), true, true, true, id < 3 ? "a" : "b", Map.of(), List.of());
+            NodeImage node = new NodeImage(
+                    id,
+                    new UUID(0, id),
+                    true,
+                    true,
+                    true,
+                    id < 3 ? "a" : "b",
+                    NodeImage.withLevel(Map.of()),
+                    List.of());
             kit.run(MetadataCommand.RegisterNode.of(kit.image, node));
             kit.run(new MetadataCommand.FenceNode(id, node.incarnation(), false));
         }

@@ -9,13 +9,10 @@ import io.jofka.node.controller.ClusterAdmin.PartitionRef;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,28 +51,9 @@ public record LeaderElections(ClusterAdmin cluster, MetadataImages images, Repli
                             preparing.stream().map(CompletableFuture::join).toList();
                     List<ElectionRequest> cast =
                             prepared.stream().map(Prepared::request).toList();
-                    return raiseLevel(validateOnly ? List.of() : prepared, timeoutMs)
-                            .thenCompose(raised ->
-                                    raised.outcomes().getFirst() instanceof Outcome.Rejected<Integer> rejected
-                                            ? CompletableFuture.completedFuture(new AdminResult<>(
-                                                    raised.index(),
-                                                    Collections.<Outcome<Integer>>nCopies(cast.size(), rejected)))
-                                            : cluster.electLeaders(kind, cast, validateOnly, timeoutMs))
+                    return cluster.electLeaders(kind, cast, validateOnly, timeoutMs)
                             .thenApply(response -> elected(prepared, response));
                 });
-    }
-
-    /** Recovered metadata may be from before a link whose epochs are in the logs. Only at the level of links does a leader get a higher one. */
-    private CompletableFuture<AdminResult<Integer>> raiseLevel(List<Prepared> prepared, int timeoutMs) {
-        ClusterImage image = images.current();
-        boolean hadLink = prepared.stream()
-                .flatMap(one -> one.candidates().stream())
-                .flatMap(candidate -> candidate.end().stream())
-                .anyMatch(end -> end.lastEpoch() > CopyEpochs.LINKED);
-        return hadLink && image.metadataLevel() < MetadataRecord.Feature.LINKS_LEVEL
-                ? cluster.raiseLevel(MetadataRecord.Feature.LINKS_LEVEL, timeoutMs)
-                : CompletableFuture.completedFuture(
-                        new AdminResult<>(image.index(), List.of(new Outcome.Ok<>(image.metadataLevel()))));
     }
 
     private CompletableFuture<Prepared> prepare(Election kind, ElectionRequest request) {

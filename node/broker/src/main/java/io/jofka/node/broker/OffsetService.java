@@ -38,7 +38,7 @@ public interface OffsetService {
 
         record MaxTimestamp() implements Query {}
 
-        /** Only for tiered partitions, which nodes of earlier versions do not lead. The names are sent to other nodes. */
+        /** Only for tiered partitions. The names are sent to other nodes. */
         enum Tiered implements Query {
             EARLIEST_LOCAL,
             LATEST_REMOTE,

@@ -21,11 +21,6 @@ public interface ShardKind<Q, R> {
     /** The topic whose partitions are the shards. A name that begins with {@code __jofka.} makes it internal. */
     String topic();
 
-    /** What all nodes must support before the topic is used. Its first use raises the level. */
-    default int metadataLevel() {
-        return 1;
-    }
-
     /** Prefix of the names of the coordinators' metrics. */
     String metrics();
 

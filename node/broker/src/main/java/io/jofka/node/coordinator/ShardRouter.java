@@ -58,8 +58,7 @@ public final class ShardRouter<Q> {
 
     private CompletableFuture<Outcome<?>> attempt(Q request, CoordinatorPacing pacing) {
         Optional<ShardedTopic.Shard> shard = shards.shard(kind.shardKey(request));
-        if (shard.isEmpty()
-                || (kind.createsEntry(request) && images.current().metadataLevel() < kind.metadataLevel())) {
+        if (shard.isEmpty()) {
             return CompletableFuture.completedFuture(request)
                     .thenComposeAsync(_ -> findTopic(request, pacing), pacing.threads());
         }

@@ -7,7 +7,6 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.PartitionImage;
 import java.util.List;
 import java.util.Map;
@@ -112,20 +111,6 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
 
     /** Like {@link #locate}, but blocks. */
     ShardLocation find(String key, int timeoutMs) {
-        int level = kind.metadataLevel();
-        Optional<String> error = MetadataLevel.upgradeBlocker(metadata.images().current(), level);
-        if (error.isPresent()) {
-            return new ShardLocation.Nowhere(Fault.NOT_IMPLEMENTED, error.get());
-        }
-        if (metadata.images().current().metadataLevel() < level
-                && metadata.cluster()
-                                .raiseLevel(level, timeoutMs)
-                                .join()
-                                .outcomes()
-                                .getFirst()
-                        instanceof Outcome.Rejected<Integer> rejected) {
-            return new ShardLocation.Nowhere(Fault.COORDINATOR_NOT_AVAILABLE, rejected.detail());
-        }
         try {
             int leader = topic.getOrCreate(timeoutMs).isPresent() ? coordinator(key) : -1;
             return leader >= 0

@@ -84,7 +84,7 @@ public sealed interface LeaderEvent<T> {
      * is the leader epoch that it knows; a fetch with another epoch is ignored. Progress of an earlier incarnation of
      * the node no longer counts.
      *
-     * @param logStart of the follower; {@code Long.MAX_VALUE} for a node of an earlier version, which does not report it
+     * @param logStart of the follower
      */
     record FollowerFetched<T>(
             int node, UUID incarnation, int epoch, long offset, long nowNanos, Joining joining, long logStart)

@@ -46,7 +46,7 @@ final class InternalTopicTest {
 
     @BeforeEach
     void begin() {
-        NodeImage node = new NodeImage(1, LIFE, true, true, true, "", Map.of(), List.of());
+        NodeImage node = new NodeImage(1, LIFE, true, true, true, "", NodeImage.withLevel(Map.of()), List.of());
         controller.decide(RegisterNode.of(controller.image, node), false);
         controller.decide(new FenceNode(1, LIFE, false), false);
     }

@@ -54,12 +54,6 @@ final class DeletionsTest {
     }
 
     @Test
-    void aFollowerOfAnEarlierVersionIsNotWaitedFor() {
-        fetch(2, Long.MAX_VALUE);
-        assertThat(responses(), contains("starts at 3"));
-    }
-
-    @Test
     void aFollowerThatLeavesIsNotWaitedFor() {
         leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
         assertThat(responses(), contains("starts at 3"));

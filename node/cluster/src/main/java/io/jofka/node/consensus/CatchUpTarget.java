@@ -22,10 +22,7 @@ record CatchUpTarget(int term, long end, Map<Integer, UUID> voters) {
             VoterHistory response = responses.get(node);
             if (node == self || (response != null && response.past() != VoterHistory.Past.HISTORY)) {
                 lost++;
-            } else if (response == null
-                    || response.details()
-                            .filter(known -> !known.voters().equals(voters))
-                            .isPresent()) {
+            } else if (response == null || !response.details().voters().equals(voters)) {
                 return Optional.empty();
             }
         }

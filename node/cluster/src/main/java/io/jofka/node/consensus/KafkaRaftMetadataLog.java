@@ -81,7 +81,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             RaftEngine running = engine;
             VoterHistory history = VoterHistory.of(
                     directory.membership(), directory.identity(), config, running == null ? null : running.replica());
-            return CompletableFuture.completedFuture(history.encodeResponse(bytes));
+            return CompletableFuture.completedFuture(history.encodeResponse());
         });
     }
 

@@ -47,7 +47,7 @@ record MetadataDirectory(
     private static final String FILE = "identity";
     private static final String FORMAT = "1";
 
-    /** Format after a quorum reset. Earlier versions must reject it, since they would ignore the lineage. */
+    /** Format after a quorum reset, which has a lineage. */
     private static final String RECOVERED_FORMAT = "2";
 
     static final String LOCK = "lock";

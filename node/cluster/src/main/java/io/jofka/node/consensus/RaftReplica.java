@@ -233,8 +233,7 @@ final class RaftReplica {
                 leader.epoch(),
                 leader.leaderId().orElse(-1),
                 client.logEndOffset(),
-                Optional.of(new VoterHistory.Details(
-                        identity.lineage(), identity.directoryId(), config.voters(), voters())));
+                new VoterHistory.Details(identity.lineage(), identity.directoryId(), config.voters(), voters()));
     }
 
     /**

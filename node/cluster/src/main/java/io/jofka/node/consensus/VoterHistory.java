@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -22,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param term latest Raft term known to the node
  * @param leader the leader of that term known to the node; -1 if none
  * @param logEnd its log end offset, exclusive
- * @param details empty in the answers of versions whose voters were fixed
  */
-record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Details> details) {
+record VoterHistory(Past past, int term, int leader, long logEnd, Details details) {
     private static final int SIZE = 1 + 2 * Integer.BYTES + Long.BYTES;
     private static final int REQUEST_MS = 1_000;
 
@@ -63,12 +61,13 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
         }
         Past past = membership == MetadataDirectory.Membership.NEW ? Past.NONE : Past.LOST;
         return new VoterHistory(
-                past, 0, -1, 0, Optional.of(new Details(own.lineage(), own.directoryId(), config.voters(), Map.of())));
+                past, 0, -1, 0, new Details(own.lineage(), own.directoryId(), config.voters(), Map.of()));
     }
 
     /** Completes with the answers that have arrived within a second; never fails. */
     static CompletableFuture<Map<Integer, VoterHistory>> request(Network net, Collection<Integer> nodes) {
         Map<Integer, VoterHistory> responses = new ConcurrentSkipListMap<>();
+        // a node of version 0.1.0 leaves out the details if the request is empty
         return CompletableFuture.allOf(nodes.stream()
                         .map(node -> net.call(node, Network.Call.VOTER_HISTORY, new byte[] {1}, REQUEST_MS)
                                 .thenAccept(bytes -> responses.put(node, of(bytes))))
@@ -78,30 +77,25 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
 
     /** Whether the cluster has a history, and this node knows its lineage. */
     boolean hasMetadata() {
-        return past != Past.NONE
-                && details.map(known -> !known.voters().isEmpty()).orElse(true);
+        return past != Past.NONE && !details.voters().isEmpty();
     }
 
     /** Whether this node is the only voter of its log, and the other node's voters have it with another directory: two clusters with one id. */
     boolean isBootstrappedSeparately(int self, VoterHistory other) {
-        Map<Integer, UUID> ours = details.map(Details::voters).orElse(Map.of());
+        Map<Integer, UUID> ours = details.voters();
+        UUID theirs = other.details.voters().get(self);
         return ours.keySet().equals(Set.of(self))
                 && lineage() == other.lineage()
-                && other.details
-                        .map(theirs -> theirs.voters().get(self))
-                        .filter(id -> !id.equals(ours.get(self)))
-                        .isPresent();
+                && theirs != null
+                && !theirs.equals(ours.get(self));
     }
 
     long lineage() {
-        return details.map(Details::lineage).orElse(0L);
+        return details.lineage();
     }
 
-    /** Earlier versions send an empty request, and cannot read the details. */
-    byte[] encodeResponse(byte[] request) {
-        byte[] more = details.filter(_ -> request.length > 0)
-                .map(VoterHistory::encode)
-                .orElse(new byte[0]);
+    byte[] encodeResponse() {
+        byte[] more = encode(details);
         return ByteBuffer.allocate(SIZE + more.length)
                 .put((byte) past.code)
                 .putInt(term)
@@ -131,16 +125,13 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
         throw new IllegalArgumentException("invalid voter history");
     }
 
-    private static Optional<Details> decode(ByteBuffer rest) {
-        if (!rest.hasRemaining()) {
-            return Optional.empty();
-        }
+    private static Details decode(ByteBuffer rest) {
         try {
             VoterDetails message = VoterDetails.parseFrom(rest);
             Map<Integer, UUID> voters = new TreeMap<>();
             message.getVotersMap().forEach((node, directory) -> voters.put(node, UUID.fromString(directory)));
-            return Optional.of(new Details(
-                    message.getLineage(), UUID.fromString(message.getDirectoryId()), message.getListedList(), voters));
+            return new Details(
+                    message.getLineage(), UUID.fromString(message.getDirectoryId()), message.getListedList(), voters);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("invalid voter history", e);
         }

@@ -39,15 +39,18 @@ final class VoterPromotion {
 
     static Optional<VoterChange> select(
             int self, VoterHistory own, List<Integer> wanted, Map<Integer, VoterHistory> responses) {
-        Details ours = own.details().orElseThrow();
+        Details ours = own.details();
         Map<Integer, Details> ready = new TreeMap<>(Map.of(self, ours));
-        responses.forEach((node, response) -> response.details()
-                .filter(theirs -> response.leader() == self
-                        && response.logEnd() >= own.logEnd() - MAX_LAG_RECORDS
-                        && theirs.voters().equals(ours.voters())
-                        && theirs.directoryId().equals(ours.voters().getOrDefault(node, theirs.directoryId()))
-                        && (!wanted.contains(node) || theirs.listed().equals(ours.listed())))
-                .ifPresent(theirs -> ready.put(node, theirs)));
+        responses.forEach((node, response) -> {
+            Details theirs = response.details();
+            if (response.leader() == self
+                    && response.logEnd() >= own.logEnd() - MAX_LAG_RECORDS
+                    && theirs.voters().equals(ours.voters())
+                    && theirs.directoryId().equals(ours.voters().getOrDefault(node, theirs.directoryId()))
+                    && (!wanted.contains(node) || theirs.listed().equals(ours.listed()))) {
+                ready.put(node, theirs);
+            }
+        });
         // the new voter must not be needed to make up for a missing majority
         long readyVoters =
                 ready.keySet().stream().filter(ours.voters()::containsKey).count();

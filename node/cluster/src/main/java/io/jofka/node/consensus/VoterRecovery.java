@@ -100,7 +100,7 @@ final class VoterRecovery {
                 && config.isVoter()
                 && unresponsive.isEmpty()
                 && all.stream().allMatch(response -> response.past() == VoterHistory.Past.NONE)
-                && all.stream().flatMap(response -> response.details().stream()).allMatch(this::hasSameFirstVoters)) {
+                && all.stream().map(VoterHistory::details).allMatch(this::hasSameFirstVoters)) {
             host.bootstrap(all.stream().mapToInt(VoterHistory::term).max().orElse(0));
         }
     }

@@ -50,10 +50,10 @@ public interface ClusterAdmin {
      * Returns the level.
      */
     default CompletableFuture<AdminResult<Integer>> finishUpgrade(int timeoutMs) {
-        return raiseLevel(MetadataLevel.supported(), timeoutMs);
+        return raiseLevel(MetadataLevel.SUPPORTED, timeoutMs);
     }
 
-    /** Raises the metadata to this level, which a feature needs and all nodes support. Returns the level. */
+    /** Raises the metadata to this level, if all nodes support it. Returns the level. */
     CompletableFuture<AdminResult<Integer>> raiseLevel(int level, int timeoutMs);
 
     /** @param node the new leader, or -1 to let the controller choose */

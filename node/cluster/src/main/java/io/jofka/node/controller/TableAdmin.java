@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public interface TableAdmin {
     /**
      * Changes all rows or none, and returns the table's new revision. The future never fails. The refusal is {@code
-     * PRECONDITION_FAILED} if the table has changed since it was read, and {@code FEATURE_OFF} while a node is too old.
+     * PRECONDITION_FAILED} if the table has changed since it was read.
      *
      * @param revision of the table on which the change is based
      * @param rows an empty value removes its row

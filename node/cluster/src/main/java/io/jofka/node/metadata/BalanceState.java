@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * Reads the balancer's mode and the pinned partitions from an image. Like {@link NamedConfigs}, they are stored with the
- * settings of nodes, which every version can read: an explicit assignment must not rule out a downgrade.
+ * settings of nodes.
  */
 public final class BalanceState {
     /** Name of the settings with the mode. Followed by a topic's id, it names those with the topic's pins. */

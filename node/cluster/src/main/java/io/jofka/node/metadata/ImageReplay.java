@@ -279,7 +279,7 @@ public final class ImageReplay {
     }
 
     private void setFeature(Feature feature) {
-        if (!feature.name().equals(Feature.METADATA) || feature.level() > Feature.METADATA_LEVEL) {
+        if (!feature.name().equals(Feature.METADATA) || feature.level() > MetadataLevel.SUPPORTED) {
             throw new UnreadableMetadata("The cluster uses " + QuotedText.of(feature.name()) + " at level "
                     + feature.level() + ", which this node does not support: upgrade it.");
         }

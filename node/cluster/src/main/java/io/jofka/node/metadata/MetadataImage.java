@@ -152,8 +152,7 @@ public final class MetadataImage implements ClusterImage {
 
     @Override
     public int metadataLevel() {
-        Integer level = parts.features().get(Feature.METADATA);
-        return level == null ? Feature.FIRST_LEVEL : level;
+        return parts.features().getOrDefault(Feature.METADATA, 1);
     }
 
     @Override

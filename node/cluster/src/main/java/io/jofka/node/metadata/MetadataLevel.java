@@ -9,31 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Raises the level of the metadata. A command whose records need a higher level raises it; until then, every node can
- * go back to the version that it had before.
- */
+/** The level of the metadata determines what nodes may write, and so which versions can be in the cluster. It never falls. */
 public final class MetadataLevel {
-    /** The level that transactions need. */
-    public static final int TRANSACTIONS = Feature.ACCESS_LEVEL;
-    /** The level that streams groups need. */
-    public static final int STREAMS_GROUPS = Feature.STREAMS_GROUPS_LEVEL;
+    /** The level of a new cluster. A node raises a lower one before it serves. */
+    public static final int MINIMUM = 12;
 
-    /** What all nodes must support before requests with idempotency keys share producer ids. */
-    public static final int KEY_EPOCHS = Feature.KEY_EPOCHS_LEVEL;
-
-    /** The level that queues need. */
-    public static final int QUEUES = Feature.QUEUES_LEVEL;
+    /** The highest level that this version supports. */
+    public static final int SUPPORTED = 12;
 
     private MetadataLevel() {}
 
-    /** The highest level that this version supports. */
-    public static int supported() {
-        return Feature.METADATA_LEVEL;
-    }
-
     /** Why the level cannot be raised yet: nodes that could no longer read the metadata. */
-    public static Optional<String> upgradeBlocker(ClusterImage image, int level) {
+    static Optional<String> upgradeBlocker(ClusterImage image, int level) {
         String behind = image.nodes().stream()
                 .filter(node -> node.metadataLevel() < level)
                 .map(node -> String.valueOf(node.id()))
@@ -45,15 +32,17 @@ public final class MetadataLevel {
     }
 
     /** The record that a decision with records of this level must begin with, if any. */
-    public static List<MetadataRecord> upgradeRecords(MetadataImage image, int level) {
+    static List<MetadataRecord> upgradeRecords(MetadataImage image, int level) {
         return image.metadataLevel() >= level ? List.of() : List.of(new Feature(Feature.METADATA, level));
     }
 
+    /** Registrations do not block the minimum: after a stopped upgrade, they still name the versions from before it. */
     public static Decision<Outcome<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
-        if (command.level() > Feature.METADATA_LEVEL) {
-            return rejected("The highest metadata level that the controller supports is " + Feature.METADATA_LEVEL);
+        if (command.level() > SUPPORTED) {
+            return rejected("The highest metadata level that the controller supports is " + SUPPORTED);
         }
         return upgradeBlocker(image, command.level())
+                .filter(_ -> command.level() > MINIMUM)
                 .map(MetadataLevel::rejected)
                 .orElseGet(() -> new Decision<>(
                         upgradeRecords(image, command.level()),

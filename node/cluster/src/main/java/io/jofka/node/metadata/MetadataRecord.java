@@ -70,36 +70,6 @@ public sealed interface MetadataRecord {
     record Feature(String name, int level) implements MetadataRecord {
         /** The feature whose level covers all record types and versions. */
         public static final String METADATA = "metadata";
-
-        /** The level of a new cluster, and of nodes that registered without one. */
-        public static final int FIRST_LEVEL = 1;
-        /** From this level on, there may be users. */
-        public static final int USERS_LEVEL = 2;
-        /** From this level on, there may be ACLs, quotas and session keys. */
-        public static final int ACCESS_LEVEL = 3;
-        /** From this level on, there may be streams groups; their records are not in the metadata. */
-        static final int STREAMS_GROUPS_LEVEL = 4;
-        /** Nodes that support this level understand the producer epochs of idempotency keys. */
-        static final int KEY_EPOCHS_LEVEL = 5;
-        /** From this level on, ACLs may have address ranges. Earlier versions would ignore such a deny. */
-        public static final int ADDRESS_RANGES_LEVEL = 6;
-        /** From this level on, there may be tables of features. */
-        public static final int TABLES_LEVEL = 7;
-        /** From this level on, there may be queues. Earlier versions could not coordinate them. */
-        static final int QUEUES_LEVEL = 8;
-        /** From this level on, there may be schemas and typed topics. Earlier versions would accept any record. */
-        public static final int SCHEMAS_LEVEL = 9;
-        /** From this level on, records may exist only in an object store. Earlier versions would skip them. */
-        public static final int TIERING_LEVEL = 10;
-        /** From this level on, queues may have schedules, limits, and webhooks with headers or filters. Earlier versions would ignore them. */
-        public static final int SCHEDULES_LEVEL = 11;
-        /** From this level on, topics may be copies that links keep. Earlier versions would let producers write to them. */
-        public static final int LINKS_LEVEL = 11;
-        /** From this level on, queues store their outcomes and schedules in format 3. Earlier versions could not load them. */
-        public static final int OUTCOMES_LEVEL = 12;
-
-        /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = OUTCOMES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

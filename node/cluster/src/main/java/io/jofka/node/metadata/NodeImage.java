@@ -1,6 +1,5 @@
 package io.jofka.node.metadata;
 
-import io.jofka.node.metadata.MetadataRecord.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,23 +35,20 @@ public record NodeImage(
         this(id, incarnation, broker, controller, fenced, rack, endpoints, logDirectories, false, false);
     }
 
-    /**
-     * Endpoint whose port is the highest metadata level that the node supports. A field of its own would not do:
-     * controllers of level 1 drop fields that they do not know.
-     */
+    /** Endpoint whose port is the highest metadata level that the node supports. Stored registrations of level 1 lack it. */
     private static final String LEVEL = "metadata-level";
 
     /** The listeners of a node together with the metadata level that this version supports, for its registration. */
     public static Map<String, Endpoint> withLevel(Map<String, Endpoint> listeners) {
         Map<String, Endpoint> all = new HashMap<>(listeners);
-        all.put(LEVEL, new Endpoint("", Feature.METADATA_LEVEL));
+        all.put(LEVEL, new Endpoint("", MetadataLevel.SUPPORTED));
         return Map.copyOf(all);
     }
 
     /** The highest metadata level that the node supports. */
     public int metadataLevel() {
         Endpoint level = endpoints.get(LEVEL);
-        return level == null ? Feature.FIRST_LEVEL : level.port();
+        return level == null ? 1 : level.port();
     }
 
     /** The advertised addresses by listener. */

@@ -88,7 +88,7 @@ public final class RecoveryMargins {
                 && (awaitsElections(image) || image.topics().isEmpty());
         int offsetMargins = factor(image, attempt) + (isUnfinished ? stored(image, OFFSET_MARGINS, 1) : 0);
         return Stream.concat(
-                MetadataLevel.upgradeRecords(image, MetadataRecord.Feature.TABLES_LEVEL).stream(),
+                MetadataLevel.upgradeRecords(image, MetadataLevel.MINIMUM).stream(),
                 Stream.of(new MetadataRecord.TableChange(
                         TABLE,
                         image.table(TABLE).revision() + 1,

@@ -21,8 +21,7 @@ final class CatchUpTargetTest {
 
     private static VoterHistory response(Past past, int term, Map<Integer, UUID> known) {
         var details = new VoterHistory.Details(0, new UUID(1, 1), List.of(0, 1, 2, 3, 4), known);
-        return VoterHistory.of(
-                new VoterHistory(past, term, 1, 40, Optional.of(details)).encodeResponse(new byte[] {1}));
+        return VoterHistory.of(new VoterHistory(past, term, 1, 40, details).encodeResponse());
     }
 
     private Optional<Long> end() {
@@ -50,13 +49,5 @@ final class CatchUpTargetTest {
         assertThat(end(), is(Optional.empty()));
         responses.put(4, response(Past.HISTORY, 7, Map.of(4, new UUID(0, 4))));
         assertThat(end(), is(Optional.empty()));
-    }
-
-    @Test
-    void earlierVersionsAskAndAnswerWithoutDetails() {
-        byte[] earlier = response(Past.HISTORY, 7, voters).encodeResponse(new byte[0]);
-        assertThat(earlier.length, is(17));
-        responses.put(1, VoterHistory.of(earlier));
-        assertThat(end(), is(Optional.of(40L)));
     }
 }

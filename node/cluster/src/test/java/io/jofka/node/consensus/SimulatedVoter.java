@@ -72,7 +72,7 @@ final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
         net.serve(Network.Call.VOTER_HISTORY, (from, bytes) -> {
             try {
                 VoterHistory standing = VoterHistory.of(disk.membership, identity(), this.config, replica());
-                return CompletableFuture.completedFuture(standing.encodeResponse(bytes));
+                return CompletableFuture.completedFuture(standing.encodeResponse());
             } catch (IllegalStateException e) {
                 return CompletableFuture.failedFuture(e);
             }

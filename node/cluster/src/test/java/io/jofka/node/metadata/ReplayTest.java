@@ -189,8 +189,7 @@ class ReplayTest {
             assertThat(isReadable(bytes), is(false));
         }
         ImageReplay replay = new ImageReplay(MetadataImage.empty());
-        MetadataRecord level =
-                new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, MetadataLevel.supported() + 1);
+        MetadataRecord level = new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, MetadataLevel.SUPPORTED + 1);
         assertThat(failsUnreadable(() -> replay.replay(level, 0, 1)), is(true));
     }
 

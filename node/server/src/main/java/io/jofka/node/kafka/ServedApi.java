@@ -1,6 +1,5 @@
 package io.jofka.node.kafka;
 
-import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
@@ -12,14 +11,7 @@ import org.apache.kafka.common.protocol.Readable;
  * @param notes special behavior, for the documentation
  */
 public record ServedApi<T extends ApiMessage>(
-        ApiKeys key,
-        ApiRights rights,
-        Decoder<T> decoder,
-        Handler<T> handler,
-        String notes,
-        Optional<KafkaFeature> feature) {
-    /** A feature of Kafka, such as streams.version, that is announced when all nodes support a metadata level. */
-    public record KafkaFeature(String name, int level, int metadataLevel) {}
+        ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, String notes) {
 
     /** Decodes a request body. */
     @FunctionalInterface
@@ -36,15 +28,6 @@ public record ServedApi<T extends ApiMessage>(
         default boolean isQuick(T request, RequestContext call) {
             return false;
         }
-    }
-
-    public ServedApi(ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, String notes) {
-        this(key, rights, decoder, handler, notes, Optional.empty());
-    }
-
-    /** The same API, announced only together with a feature. */
-    public ServedApi<T> partOf(KafkaFeature needed) {
-        return new ServedApi<>(key, rights, decoder, handler, notes, Optional.of(needed));
     }
 
     public short oldestVersion() {

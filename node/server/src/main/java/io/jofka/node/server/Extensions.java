@@ -87,11 +87,6 @@ public final class Extensions {
         return (topic, partition) -> lossListeners.forEach(listener -> listener.beforeLoss(topic, partition));
     }
 
-    /** The levels of the features of Kafka that the APIs announce now. */
-    public Map<String, Short> kafkaLevels() {
-        return ProtocolApis.levels(apis, platform.images());
-    }
-
     public ApiTable apiTable() {
         return ProtocolApis.with(apis, keyTypes, platform.nodeId(), platform.images());
     }

@@ -18,11 +18,10 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.ServedApi;
+import io.jofka.node.kafka.handler.ProtocolApis;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -66,16 +65,16 @@ public final class AdminApis {
     }
 
     public static List<ServedApi<?>> of(Platform platform, Extensions extensions) {
-        return new AdminApis(platform, extensions).all(extensions::kafkaLevels);
+        return new AdminApis(platform, extensions).all();
     }
 
-    private List<ServedApi<?>> all(Supplier<Map<String, Short>> levels) {
+    private List<ServedApi<?>> all() {
         return Stream.of(
                         topics(),
                         configs(),
                         descriptions(),
                         cluster(),
-                        operations(levels),
+                        operations(),
                         users(),
                         AclHandlers.of(metadata.access(), images, limits),
                         QuotaHandlers.of(metadata.access(), images, limits))
@@ -229,14 +228,14 @@ public final class AdminApis {
                         "the changes of one user succeed or fail together"));
     }
 
-    private List<ServedApi<?>> operations(Supplier<Map<String, Short>> levels) {
+    private List<ServedApi<?>> operations() {
         RaftVoterHandlers voters = new RaftVoterHandlers(metadata.quorum(), images);
         return List.of(
                 new ServedApi<UpdateFeaturesRequestData>(
                         ApiKeys.UPDATE_FEATURES,
                         needs(CLUSTER, ALTER),
                         UpdateFeaturesRequestData::new,
-                        new UpdateFeaturesHandler(levels)::handle,
+                        new UpdateFeaturesHandler(ProtocolApis.FEATURE_LEVELS)::handle,
                         "accepts only the current levels"),
                 new ServedApi<UnregisterBrokerRequestData>(
                         ApiKeys.UNREGISTER_BROKER,

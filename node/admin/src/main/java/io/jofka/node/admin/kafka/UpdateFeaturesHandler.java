@@ -5,7 +5,6 @@ import io.jofka.node.kafka.RequestContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
@@ -17,13 +16,12 @@ import org.apache.kafka.common.protocol.Errors;
  * UpdateFeatures: feature levels are fixed. An update to the current level succeeds without effect; any other is
  * rejected.
  */
-record UpdateFeaturesHandler(Supplier<Map<String, Short>> announced) {
+record UpdateFeaturesHandler(Map<String, Short> levels) {
     /** From this version, a response has no results for single features (KIP-1022). */
     private static final short NO_RESULTS = 2;
 
     /** Features of Kafka that are off here. */
-    private static final Set<String> OFF =
-            Set.of("kraft.version", "eligible.leader.replicas.version", "share.version", "streams.version");
+    private static final Set<String> OFF = Set.of("kraft.version", "eligible.leader.replicas.version");
 
     HandlerReply handle(UpdateFeaturesRequestData request, RequestContext call) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
@@ -45,7 +43,6 @@ record UpdateFeaturesHandler(Supplier<Map<String, Short>> announced) {
     }
 
     private Optional<String> problem(FeatureUpdateKey update) {
-        Map<String, Short> levels = announced.get();
         if (!levels.containsKey(update.feature()) && !OFF.contains(update.feature())) {
             return Optional.of("There is no feature '" + update.feature() + "'.");
         }

@@ -9,7 +9,6 @@ import io.jofka.node.balance.BalancerService;
 import io.jofka.node.controller.TopicAdmin.AdminResult;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
@@ -54,7 +53,6 @@ public final class BalanceResource {
     @GET
     public BalanceStatus status() {
         return balancing.status().orElseThrow(() -> {
-            requireBalancer();
             return new ProblemException(Fault.NOT_CONTROLLER, "The active controller did not answer.");
         });
     }
@@ -65,7 +63,6 @@ public final class BalanceResource {
         if (!BalanceState.MODES.contains(spec.mode())) {
             throw BodyFields.invalid("/mode", "'mode' must be auto, propose, off or default.");
         }
-        requireBalancer();
         return done(platform.metadata().cluster().setBalanceMode(spec.mode(), timeoutMs), timeoutMs);
     }
 
@@ -109,21 +106,7 @@ public final class BalanceResource {
         OptionalInt partition = Optional.ofNullable(partitionNumber).stream()
                 .mapToInt(number -> views.find(topic, number).partition())
                 .findFirst();
-        requireBalancer();
         return done(platform.metadata().cluster().pin(topic.name(), partition, pinned, timeoutMs), timeoutMs);
-    }
-
-    private void requireBalancer() {
-        int controller = platform.metadata().quorum().raftSummary().leader();
-        if (controller != platform.nodeId()
-                && platform.images()
-                        .current()
-                        .node(controller)
-                        .filter(node -> node.metadataLevel() < Feature.TIERING_LEVEL)
-                        .isPresent()) {
-            throw new ProblemException(
-                    Fault.FEATURE_OFF, "The active controller, node " + controller + ", has no balancer. Upgrade it.");
-        }
     }
 
     private Response done(CompletableFuture<AdminResult<String>> change, int timeoutMs) {

@@ -47,7 +47,6 @@ public final class GapRecorder {
         long start = Math.max(
                 logEnd,
                 TierTables.log(image, partition).map(RemoteLog::remoteEnd).orElse(0L));
-        // with nodes of the first versions, there are no tables
         if (size > 0
                 // a copy gets the lost records back from its source, at the same offsets
                 && image.topic(partition.topicId()).filter(CopyEpochs::isCopy).isEmpty()
@@ -55,8 +54,7 @@ public final class GapRecorder {
                 && store(
                                 OffsetGaps.TABLE,
                                 OffsetGaps.next(image, partition, start, size).row())
-                        instanceof Outcome.Rejected<Long> rejected
-                && rejected.fault() != Fault.FEATURE_OFF) {
+                        instanceof Outcome.Rejected<Long> rejected) {
             throw new ProblemException(rejected.fault(), rejected.detail());
         }
     }
@@ -66,8 +64,7 @@ public final class GapRecorder {
         if (logEnd > 0
                 && !platform.metadata().configs().isRecovering(platform.images().current())
                 && store(OffsetGaps.TABLE, new OffsetGaps.Gap(partition, logEnd, logEnd + 1).row())
-                        instanceof Outcome.Rejected<Long> rejected
-                && rejected.fault() != Fault.FEATURE_OFF) {
+                        instanceof Outcome.Rejected<Long> rejected) {
             throw new ProblemException(rejected.fault(), rejected.detail());
         }
     }

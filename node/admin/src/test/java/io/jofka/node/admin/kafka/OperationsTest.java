@@ -59,8 +59,8 @@ final class OperationsTest {
         for (int version : new int[] {0, 1, 2}) {
             assertThat(update(version, "metadata.version", 33), is(Errors.NONE));
             assertThat(update(version, "metadata.version", 32), is(Errors.INVALID_UPDATE_VERSION));
-            assertThat(update(version, "share.version", 0), is(Errors.NONE));
-            assertThat(update(version, "share.version", 1), is(Errors.INVALID_UPDATE_VERSION));
+            assertThat(update(version, "kraft.version", 0), is(Errors.NONE));
+            assertThat(update(version, "kraft.version", 1), is(Errors.INVALID_UPDATE_VERSION));
         }
     }
 

@@ -153,9 +153,8 @@ final class FollowerFetchHandler {
             if (leader.inherited().mayHaveLostTail() && isElectable(from, leader)) {
                 leader.inherited().endCompared();
             }
-            // earlier versions do not report how far they have compacted, and are not waited for
-            long compactedTo = position.hasCompactedTo() ? position.getCompactedTo() : Long.MAX_VALUE;
-            leader.followers().fetched(from, position.getOffset(), compactedTo, clock.nanos());
+
+            leader.followers().fetched(from, position.getOffset(), position.getCompactedTo(), clock.nanos());
             leader.followers()
                     .readableFrom(
                             from,
@@ -184,7 +183,7 @@ final class FollowerFetchHandler {
     private LeaderEvent<LeaderCommand> fetched(
             int from, UUID incarnation, ReplicaPosition position, long offset, Joining joining) {
         return new LeaderEvent.FollowerFetched<>(
-                from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), joining, logStart(position));
+                from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), joining, position.getLogStart());
     }
 
     /** Delays a follower that is not electable: its fetches could commit records before a longer log is found. */
@@ -212,10 +211,6 @@ final class FollowerFetchHandler {
             context.reportResignation(leader.partition(), why);
         }
         leader.fail(committed ? Fault.STORAGE_OFFLINE : Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
-    }
-
-    private static long logStart(ReplicaPosition position) {
-        return position.hasLogStart() ? position.getLogStart() : Long.MAX_VALUE;
     }
 
     /** Returns the response as soon as it has data or a state change, or when the request's wait is over. */
@@ -347,7 +342,7 @@ final class FollowerFetchHandler {
             boolean rejected = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
             something |= size > 0 || (part.getOutcomeCase() != ReplicaFetchResult.OutcomeCase.BATCHES && !rejected);
             // a deletion of records waits for the follower
-            something |= !rejected && logStart(position) < part.getLogStart();
+            something |= !rejected && position.getLogStart() < part.getLogStart();
             response.addParts(part);
         }
         // a response of rejections only is sent immediately, so that the follower checks its image

@@ -158,7 +158,7 @@ public final class PlannedHandovers implements LeaderPauses {
                             node,
                             call,
                             failure.getMessage());
-                    // a node that is gone, or of an earlier version, cannot pause
+                    // a node that is gone cannot pause
                     return CallFailure.of("", failure).notExecuted();
                 });
     }

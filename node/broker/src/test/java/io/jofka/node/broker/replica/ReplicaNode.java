@@ -50,8 +50,7 @@ public final class ReplicaNode implements Clock {
     }
 
     NodeImage registration() {
-        Map<String, NodeImage.Endpoint> endpoints =
-                world.feature.isPresent() ? NodeImage.withLevel(Map.of()) : Map.of();
+        Map<String, NodeImage.Endpoint> endpoints = NodeImage.withLevel(Map.of());
         return new NodeImage(id, incarnation, true, true, true, "r" + id, endpoints, List.of(new UUID(disks, id)));
     }
 

@@ -300,6 +300,10 @@ final class ControllerLoop implements MetadataLog.Listener {
         AppendBatch batch = new AppendBatch();
         while (!waiting.isEmpty() && batch.bytes() < BATCH_BYTES) {
             PendingCall<?> call = waiting.element();
+            if (!call.isAllowedAt(image.metadataLevel())) {
+                reject(List.of(waiting.remove()), "The controller is starting");
+                continue;
+            }
             List<MetadataRecord> records = call.decide(machine, image);
             List<byte[]> encoded = AppendBatch.encode(records);
             if (!batch.fits(encoded)) {

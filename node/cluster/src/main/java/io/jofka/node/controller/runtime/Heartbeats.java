@@ -15,6 +15,7 @@ import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PreferredLeaders;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -205,6 +207,18 @@ final class Heartbeats {
                         : CompletableFuture.failedFuture(new IllegalStateException("the controller has changed")));
     }
 
+    /** Returns the nodes that have registered with less than the minimum level, and still run that version. */
+    CompletableFuture<List<Integer>> outdatedNodes() {
+        Set<Integer> found = new ConcurrentSkipListSet<>();
+        return CompletableFuture.allOf(images.current().nodes().stream()
+                        .filter(node -> node.id() != self && node.metadataLevel() < MetadataLevel.MINIMUM)
+                        .map(node -> probe(node.id(), COMMAND_MS)
+                                .thenApply(response ->
+                                        response.getSupportedLevel() < MetadataLevel.MINIMUM && found.add(node.id())))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> List.copyOf(found));
+    }
+
     /** Raft's ReadIndex: a controller that was frozen may have been replaced, unless a majority knows no later term. */
     private CompletableFuture<?> confirmLeadership() {
         int term = loop.term();
@@ -292,7 +306,8 @@ final class Heartbeats {
     }
 
     private byte[] response(boolean controller, long index) {
-        HeartbeatResponse.Builder response = HeartbeatResponse.newBuilder().setController(controller);
+        HeartbeatResponse.Builder response =
+                HeartbeatResponse.newBuilder().setController(controller).setSupportedLevel(MetadataLevel.SUPPORTED);
         return response.setIndex(index).setTerm(loop.term()).build().toByteArray();
     }
 

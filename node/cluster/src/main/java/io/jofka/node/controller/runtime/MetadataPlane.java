@@ -1,5 +1,6 @@
 package io.jofka.node.controller.runtime;
 
+import com.google.common.base.Throwables;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.EventSink;
@@ -22,6 +23,7 @@ import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.AdoptLogs;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.metadata.decide.MetadataMachine;
@@ -29,6 +31,7 @@ import io.jofka.node.storage.snapshot.H2Images;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -160,7 +163,7 @@ public final class MetadataPlane implements AutoCloseable {
     /**
      * Opens the log and returns when there is an active controller and all committed records are applied here. Throws
      * {@link io.jofka.node.consensus.UnusableMetadataDirectoryException} if the metadata folder cannot be used, and {@link
-     * IllegalStateException} if no leader is elected in time.
+     * IllegalStateException} if no leader is elected in time or the cluster is too old for this node to join.
      */
     public void start() {
         loop.start();
@@ -168,6 +171,9 @@ public final class MetadataPlane implements AutoCloseable {
             int leader = loop.firstLeader().get(config.startTimeoutMs(), TimeUnit.MILLISECONDS);
             if (leader < 0) {
                 throw new IllegalStateException("there is no active controller");
+            }
+            if (images.image().metadataLevel() < MetadataLevel.MINIMUM) {
+                raiseToMinimumLevel();
             }
             if (!config.singleNode()) {
                 heartbeatThread.start();
@@ -179,6 +185,22 @@ public final class MetadataPlane implements AutoCloseable {
             throw new IllegalStateException("no active controller after " + config.startTimeoutMs() + " ms", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the metadata log failed to start", e.getCause());
+        }
+    }
+
+    /** The minimum level stops every node that does not support it, and cannot be undone, so none of them may be running. */
+    private void raiseToMinimumLevel() throws InterruptedException, ExecutionException {
+
+        List<Integer> outdated = heartbeats.outdatedNodes().get();
+        if (!outdated.isEmpty()) {
+            throw new IllegalStateException("The nodes " + outdated
+                    + " run a version of Jofka from before 0.1.0, which cannot be upgraded node by node. Stop all nodes, upgrade them, and start them."
+                    + " Nothing was changed, so this node can also run its previous version again.");
+        }
+        try {
+            registration.raiseToMinimumLevel().get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(Throwables.getRootCause(e).getMessage(), e);
         }
     }
 

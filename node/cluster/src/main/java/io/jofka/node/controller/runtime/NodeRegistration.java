@@ -11,6 +11,7 @@ import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.NodeImage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,10 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
 
     CompletableFuture<Long> adoptLogs(MetadataCommand.AdoptLogs command) {
         return submit(() -> command, false);
+    }
+
+    CompletableFuture<Long> raiseToMinimumLevel() {
+        return submit(() -> new MetadataCommand.RaiseMetadataLevel(MetadataLevel.MINIMUM), false);
     }
 
     /** @param refersToImage whether the command is rejected if this node's image was behind, and then built again */

@@ -6,6 +6,7 @@ import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PlannedLeaderChanges;
 import io.jofka.node.metadata.PlannedLeaderChanges.Leadership;
@@ -67,6 +68,17 @@ final class PendingCall<A> {
     /** Whether the cluster works on without the command, so that it must rather fail than lose a record. */
     boolean isOptional() {
         return !(command instanceof MetadataCommand.FenceNode || command instanceof MetadataCommand.AlterIsr);
+    }
+
+    /**
+     * Below the minimum level, a command could write records that the level does not allow, and older nodes may still take over
+     * again. So only a command that reaches that level is decided.
+     */
+    boolean isAllowedAt(int level) {
+        return level >= MetadataLevel.MINIMUM
+                || command instanceof MetadataCommand.NameCluster
+                || (command instanceof MetadataCommand.RaiseMetadataLevel(int wanted)
+                        && wanted >= MetadataLevel.MINIMUM);
     }
 
     boolean isFailover() {

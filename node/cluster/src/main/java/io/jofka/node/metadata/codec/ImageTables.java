@@ -119,7 +119,7 @@ public final class ImageTables {
     private static final Layout TOPIC_CONFIG =
             new Layout("topic_config", 2, id("topic_id"), text("config_key"), text("config_value"));
 
-    /** These two exist from the metadata level of tables on, so that earlier images keep their schema. Values are in Base64. */
+    /** An image without these two is rebuilt from the checkpoint. Values are in Base64. */
     private static final Layout FEATURE_TABLE = new Layout("feature_table", 1, text("name"), longColumn("revision"));
 
     private static final Layout FEATURE_ROW =
@@ -163,15 +163,13 @@ public final class ImageTables {
 
     public static List<ImageTable> tables(MetadataImage image) {
         List<ImageTable> tables = new ArrayList<>(coreTables(image));
-        if (image.metadataLevel() >= Feature.TABLES_LEVEL) {
-            tables.add(FEATURE_TABLE.with(target ->
-                    image.tables().forEach((name, table) -> target.accept(new Object[] {name, table.revision()}))));
-            tables.add(FEATURE_ROW.with(target -> image.tables()
-                    .forEach((name, table) -> table.rows()
-                            .forEach((key, value) -> target.accept(
-                                    new Object[] {name, key, Base64.getEncoder().encodeToString(value.toByteArray())
-                                    })))));
-        }
+
+        tables.add(FEATURE_TABLE.with(target ->
+                image.tables().forEach((name, table) -> target.accept(new Object[] {name, table.revision()}))));
+        tables.add(FEATURE_ROW.with(target -> image.tables()
+                .forEach((name, table) -> table.rows()
+                        .forEach((key, value) -> target.accept(
+                                new Object[] {name, key, Base64.getEncoder().encodeToString(value.toByteArray())})))));
         return tables;
     }
 
@@ -395,10 +393,6 @@ public final class ImageTables {
     }
 
     private static void readFeatureTables(RowReader in) throws DamagedImage {
-        if (in.records().stream()
-                .noneMatch(record -> record instanceof Feature(String _, int level) && level >= Feature.TABLES_LEVEL)) {
-            return;
-        }
         Map<Object, Map<String, Optional<ByteString>>> rows = new HashMap<>();
         in.each(
                 FEATURE_ROW,

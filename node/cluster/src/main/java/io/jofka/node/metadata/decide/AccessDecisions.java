@@ -17,11 +17,8 @@ import io.jofka.node.metadata.MetadataCommand.DeleteAcls;
 import io.jofka.node.metadata.MetadataCommand.DeletedAcls;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.MetadataRecord.Feature;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,14 +33,6 @@ final class AccessDecisions {
     private static final int MAX_NAME = 1_000;
 
     Decision<List<Outcome<Integer>>> create(MetadataImage image, CreateAcls command) {
-        int level = command.acls().stream()
-                        .anyMatch(acl -> acl.hasRange() && acl.problem().isEmpty())
-                ? Feature.ADDRESS_RANGES_LEVEL
-                : Feature.ACCESS_LEVEL;
-        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, level);
-        if (blocker.isPresent()) {
-            return unsupported(command.acls().size(), blocker.get());
-        }
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<Integer>> results = new ArrayList<>();
         AclIndex acls = image.access().acls();
@@ -62,7 +51,7 @@ final class AccessDecisions {
                 results.add(new Ok<>(1));
             }
         }
-        return decision(image, level, records, results);
+        return new Decision<>(records, results);
     }
 
     Decision<List<Outcome<DeletedAcls>>> delete(MetadataImage image, DeleteAcls command) {
@@ -77,14 +66,10 @@ final class AccessDecisions {
             }
             results.add(new Ok<>(new DeletedAcls(found)));
         }
-        return decision(image, records, results);
+        return new Decision<>(records, results);
     }
 
     Decision<List<Outcome<Integer>>> alter(MetadataImage image, AlterQuotas command) {
-        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.ACCESS_LEVEL);
-        if (blocker.isPresent()) {
-            return unsupported(command.changes().size(), blocker.get());
-        }
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<Integer>> results = new ArrayList<>();
         QuotaTable quotas = image.access().quotas();
@@ -111,17 +96,12 @@ final class AccessDecisions {
             }
             results.add(new Ok<>(quotas.of(entity).size()));
         }
-        return decision(image, records, results);
+        return new Decision<>(records, results);
     }
 
     Decision<Outcome<Integer>> add(MetadataImage image, AddSessionKey command) {
-        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.ACCESS_LEVEL);
-        if (blocker.isPresent()) {
-            return Decision.rejected(Fault.FEATURE_OFF, blocker.get());
-        }
         boolean known = image.access().sessionKeys().of(command.node()).contains(command.key());
-        return decision(
-                image,
+        return new Decision<>(
                 known ? List.of() : List.of(new MetadataRecord.SessionKey(command.node(), command.key())),
                 new Ok<>(command.node()));
     }
@@ -156,22 +136,5 @@ final class AccessDecisions {
             }
         }
         return Optional.empty();
-    }
-
-    private static <A> Decision<A> decision(MetadataImage image, List<MetadataRecord> records, A response) {
-        return decision(image, Feature.ACCESS_LEVEL, records, response);
-    }
-
-    /** Raises the level of the metadata first if there are records that need it. */
-    private static <A> Decision<A> decision(MetadataImage image, int level, List<MetadataRecord> records, A response) {
-        List<MetadataRecord> all = new ArrayList<>(records);
-        if (!all.isEmpty()) {
-            all.addAll(0, MetadataLevel.upgradeRecords(image, level));
-        }
-        return new Decision<>(all, response);
-    }
-
-    private static <T> Decision<List<Outcome<T>>> unsupported(int count, String blocker) {
-        return new Decision<>(List.of(), Collections.nCopies(count, Outcome.rejected(Fault.FEATURE_OFF, blocker)));
     }
 }

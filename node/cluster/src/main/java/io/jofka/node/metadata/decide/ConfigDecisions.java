@@ -12,7 +12,6 @@ import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
@@ -84,29 +83,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<Fe
                 }
             }
         }
-        return withEligible(image, withLevel(image, records), outcomes);
-    }
-
-    /** Raises the metadata level first if a record has a schema setting. */
-    static List<MetadataRecord> withLevel(MetadataImage image, List<MetadataRecord> records) {
-        if (records.stream()
-                .anyMatch(record ->
-                        record instanceof MetadataRecord.TopicConfig config && hasSchemaKey(config.entries()))) {
-            records.addAll(0, MetadataLevel.upgradeRecords(image, MetadataRecord.Feature.SCHEMAS_LEVEL));
-        }
-        return records;
-    }
-
-    private static boolean hasSchemaKey(Map<String, ?> configs) {
-        return configs.keySet().stream().anyMatch(key -> key.startsWith("schema."));
-    }
-
-    private static Optional<String> conflict(MetadataImage image, Map<String, String> configs) {
-        return TopicConfigKeys.conflict(configs)
-                .or(() -> hasSchemaKey(configs)
-                        ? MetadataLevel.upgradeBlocker(image, MetadataRecord.Feature.SCHEMAS_LEVEL)
-                                .map(reason -> "Topics cannot have schema settings yet. " + reason)
-                        : Optional.empty());
+        return withEligible(image, records, outcomes);
     }
 
     /**
@@ -149,7 +126,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<Fe
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
-        return conflict(image, topic.configs())
+        return TopicConfigKeys.conflict(topic.configs())
                 .or(() -> ask(feature -> feature.newTopicProblem(image, defaults, topic)))
                 .map(wrong -> new Outcome.Rejected<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
@@ -172,7 +149,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<Fe
             if (veto.isPresent()) {
                 return Outcome.rejected(Fault.POLICY_VIOLATION, veto.get(), "/configs");
             }
-            Optional<String> conflict = conflict(image, after)
+            Optional<String> conflict = TopicConfigKeys.conflict(after)
                     .or(() -> ask(
                             feature -> feature.alterTopic(image, defaults, topic.get(), change.ops(), after, records)));
             if (conflict.isPresent()) {

@@ -12,6 +12,7 @@ import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.MetadataRecord.Feature;
@@ -33,6 +34,12 @@ record NodeDecisions(MetadataLimits limits) {
         NodeImage node = command.node();
         if (node.id() < 0) {
             return Decision.rejected(Fault.INVALID_PARAMETER, "A node id must not be negative");
+        }
+        if (node.metadataLevel() < image.metadataLevel()) {
+            return Decision.rejected(
+                    Fault.FEATURE_OFF,
+                    "The cluster uses metadata level " + image.metadataLevel() + ", which node " + node.id()
+                            + " does not support: upgrade it");
         }
         Optional<NodeImage> known = image.node(node.id());
         NodeImage kept = known.map(k -> node.with(node.fenced(), k.draining(), k.decommissioning()))
@@ -221,7 +228,7 @@ record NodeDecisions(MetadataLimits limits) {
         return new Decision<>(
                 List.of(
                         new MetadataRecord.Cluster(command.clusterId()),
-                        new Feature(Feature.METADATA, Feature.FIRST_LEVEL),
+                        new Feature(Feature.METADATA, MetadataLevel.MINIMUM),
                         BalanceDecisions.ofNewCluster()),
                 new Ok<>(command.clusterId()));
     }

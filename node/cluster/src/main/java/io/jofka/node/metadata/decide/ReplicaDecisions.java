@@ -201,7 +201,7 @@ record ReplicaDecisions(MetadataLimits limits) {
 
     /** For elections in recovery mode. The lost metadata may have had a link, and a leader's epoch must exceed those in its log. */
     static <A> Decision<A> aboveLinkEpochs(MetadataImage image, EffectiveConfigs configs, Decision<A> elections) {
-        boolean applies = image.metadataLevel() >= MetadataRecord.Feature.LINKS_LEVEL && configs.isRecovering(image);
+        boolean applies = configs.isRecovering(image);
         List<MetadataRecord> records = new ArrayList<>();
         for (MetadataRecord record : elections.records()) {
             if (applies && record instanceof MetadataRecord.PartitionChange change) {

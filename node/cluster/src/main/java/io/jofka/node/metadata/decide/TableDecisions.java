@@ -10,14 +10,11 @@ import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.TierTables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Decides changes of the tables of features, without reading their rows. Pure. */
 record TableDecisions(MetadataLimits limits, List<FeatureRules> features) {
@@ -55,17 +52,7 @@ record TableDecisions(MetadataLimits limits, List<FeatureRules> features) {
 
     Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command) {
         boolean schemas = command.table().equals(FeatureTable.SCHEMAS);
-        int level = switch (command.table()) {
-            case FeatureTable.SCHEMAS -> Feature.SCHEMAS_LEVEL;
-            case TierTables.STATE -> Feature.TIERING_LEVEL;
-            case FeatureTable.LINKS -> Feature.LINKS_LEVEL;
-            default -> Feature.TABLES_LEVEL;
-        };
         long maxChangeBytes = schemas ? FeatureTable.MAX_SCHEMAS_CHANGE_BYTES : MAX_CHANGE_BYTES;
-        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, level);
-        if (blocker.isPresent()) {
-            return Decision.rejected(Fault.FEATURE_OFF, blocker.get());
-        }
         FeatureTable before = image.table(command.table());
         if (before.revision() != command.revision()) {
             return Decision.rejected(
@@ -92,7 +79,7 @@ record TableDecisions(MetadataLimits limits, List<FeatureRules> features) {
             return Decision.rejected(
                     Fault.POLICY_VIOLATION, "The tables in the metadata may have at most " + MAX_BYTES + " bytes");
         }
-        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.upgradeRecords(image, level));
+        List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.TableChange(command.table(), revision, command.rows()));
         Outcome<Long> outcome = rulesOf(command.table())
                 .changeTable(image, limits, command)

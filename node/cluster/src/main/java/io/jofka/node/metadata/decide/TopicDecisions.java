@@ -52,7 +52,7 @@ record TopicDecisions(
                 verdicts.add(create(batch, partitions.withDefaults(image, topic)));
             }
         }
-        return new Decision<>(ConfigDecisions.withLevel(image, batch.records), verdicts);
+        return new Decision<>(batch.records, verdicts);
     }
 
     Decision<List<Outcome<RemovedTopic>>> delete(MetadataImage image, DeleteTopics command) {

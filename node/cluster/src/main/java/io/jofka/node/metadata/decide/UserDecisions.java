@@ -10,9 +10,7 @@ import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.MetadataCommand.AlterUsers;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.config.QuotedText;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +24,11 @@ final class UserDecisions {
 
     /** Each change is checked against the users that result from the ones before it. */
     Decision<List<Outcome<String>>> alter(MetadataImage image, AlterUsers command) {
-        Optional<String> blocker = MetadataLevel.upgradeBlocker(image, Feature.USERS_LEVEL);
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<String>> results = new ArrayList<>();
         UserTable users = image.users();
         for (UserChange change : command.changes()) {
-            Optional<Outcome<String>> rejection = blocker.isPresent()
-                    ? blocker.map(reason -> Outcome.rejected(Fault.FEATURE_OFF, reason))
-                    : rejection(users, change);
+            Optional<Outcome<String>> rejection = rejection(users, change);
             if (rejection.isPresent()) {
                 results.add(rejection.get());
                 continue;
@@ -51,9 +46,6 @@ final class UserDecisions {
         }
         if (!records.isEmpty() && image.users().seed().isEmpty()) {
             records.addFirst(new MetadataRecord.UserSeed(command.seed()));
-        }
-        if (!records.isEmpty()) {
-            records.addAll(0, MetadataLevel.upgradeRecords(image, Feature.USERS_LEVEL));
         }
         return new Decision<>(records, results);
     }

@@ -376,7 +376,7 @@ class ControllerLoopTest {
     }
 
     private Heartbeats watching(TalkingController net) throws Exception {
-        NodeImage node = new NodeImage(2, OTHER_LIFE, true, false, false, "", Map.of(), List.of());
+        NodeImage node = new NodeImage(2, OTHER_LIFE, true, false, false, "", NodeImage.withLevel(Map.of()), List.of());
         CompletableFuture<ControllerReply<Outcome<OptionalInt>>> registered =
                 loop.call(RegisterNode.of(images.image(), node), false, 60_000);
         log.awaitAppend();

@@ -69,7 +69,8 @@ final class LargeChangesTest {
         for (int id = 1; id <= 2; id++) {
             UUID life = new UUID(7, id);
             commit(new RegisterNode(
-                    new NodeImage(id, life, true, true, true, "", Map.of(), List.of()), Optional.empty()));
+                    new NodeImage(id, life, true, true, true, "", NodeImage.withLevel(Map.of()), List.of()),
+                    Optional.empty()));
             commit(new FenceNode(id, life, false));
         }
         commit(new MetadataCommand.CreateTopics(

@@ -143,7 +143,8 @@ class LeaderPausesSim {
             log.listener().leader(SELF, 1);
             settle();
             for (int id = 1; id <= NODES; id++) {
-                NodeImage node = new NodeImage(id, incarnation(id), true, true, true, "", Map.of(), List.of());
+                NodeImage node = new NodeImage(
+                        id, incarnation(id), true, true, true, "", NodeImage.withLevel(Map.of()), List.of());
                 replies.add(loop.call(new MetadataCommand.RegisterNode(node, Optional.empty()), false, TIMEOUT_MS));
                 replies.add(loop.call(new FenceNode(id, incarnation(id), false), false, TIMEOUT_MS));
             }

@@ -10,15 +10,10 @@ import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.AlterUsers;
-import io.jofka.node.metadata.MetadataCommand.RaiseMetadataLevel;
-import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class UserDecisionsTest {
@@ -38,41 +33,16 @@ final class UserDecisionsTest {
                 .getFirst();
     }
 
-    private void registerOldNode() {
-        cluster.run(RegisterNode.of(
-                cluster.image, new NodeImage(9, new UUID(1, 1), true, false, true, "", Map.of(), List.of())));
-    }
-
     @Test
-    void theFirstUserRaisesTheLevelOfTheMetadataOnce() {
-        assertThat(cluster.image.metadataLevel(), is(1));
+    void onlyTheFirstUserWritesTheSeed() {
 
         MachineFixture.accepted(set("ann", 8_192));
         int records = cluster.log.size();
         MachineFixture.accepted(set("bob", 8_192));
 
-        assertThat(cluster.image.metadataLevel(), is(2));
         assertThat(cluster.log.size(), is(records + 1));
         assertThat(cluster.image.users().names().toString(), is("[ann, bob]"));
         assertThat(cluster.image.users().seed(), is("c2VlZA=="));
-    }
-
-    @Test
-    void aNodeThatCouldNoLongerReadTheMetadataIsNamedAndNothingIsChanged() {
-        registerOldNode();
-
-        assertThat(set("ann", 8_192).toString(), containsString("do not support: 9."));
-        assertThat(MachineFixture.faultOf(cluster.run(new RaiseMetadataLevel(2))), is(Fault.FEATURE_OFF));
-        assertThat(cluster.image.metadataLevel(), is(1));
-        assertThat(cluster.image.users().isEmpty(), is(true));
-    }
-
-    @Test
-    void theLevelCanBeRaisedToEndAnUpgradeButNeverLowered() {
-        assertThat(MachineFixture.accepted(cluster.run(new RaiseMetadataLevel(2))), is(2));
-        assertThat(MachineFixture.accepted(cluster.run(new RaiseMetadataLevel(1))), is(2));
-        assertThat(MachineFixture.faultOf(cluster.run(new RaiseMetadataLevel(99))), is(Fault.FEATURE_OFF));
-        assertThat(cluster.image.metadataLevel(), is(2));
     }
 
     @Test

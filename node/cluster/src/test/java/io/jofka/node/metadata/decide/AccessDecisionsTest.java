@@ -24,14 +24,12 @@ import io.jofka.node.metadata.MetadataCommand.AlterQuotas;
 import io.jofka.node.metadata.MetadataCommand.CreateAcls;
 import io.jofka.node.metadata.MetadataCommand.DeleteAcls;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
-import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.NodeImage;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class AccessDecisionsTest {
@@ -61,7 +59,6 @@ final class AccessDecisionsTest {
     @Test
     void anAclThatExistsIsNotWrittenAgain() {
         assertThat(MachineFixture.accepted(create(acl("User:ann", "a"))), is(1));
-        assertThat(cluster.image.metadataLevel(), is(3));
         int records = cluster.log.size();
 
         assertThat(MachineFixture.accepted(create(acl("User:ann", "a"))), is(0));
@@ -150,18 +147,5 @@ final class AccessDecisionsTest {
         MachineFixture.accepted(cluster.run(new UnregisterNode(3)));
 
         assertThat(cluster.image.access().sessionKeys().of(3), is(List.of()));
-    }
-
-    @Test
-    void nothingIsWrittenWhileANodeCouldNotReadIt() {
-        cluster.run(RegisterNode.of(
-                cluster.image, new NodeImage(9, new UUID(1, 1), true, false, true, "", Map.of(), List.of())));
-
-        assertThat(create(acl("User:ann", "a")).toString(), containsString("do not support: 9."));
-        assertThat(
-                MachineFixture.faultOf(limit(ANN, QuotaKey.PRODUCER_BYTE_RATE, OptionalDouble.of(1))),
-                is(Fault.FEATURE_OFF));
-        assertThat(MachineFixture.faultOf(cluster.run(new AddSessionKey(1, "AA=="))), is(Fault.FEATURE_OFF));
-        assertThat(cluster.image.metadataLevel(), is(1));
     }
 }

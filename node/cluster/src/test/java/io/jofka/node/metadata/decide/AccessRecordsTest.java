@@ -45,13 +45,12 @@ final class AccessRecordsTest {
     }
 
     @Test
-    void theFirstAddressRangeRaisesTheLevel() {
+    void anAclMatchesAnAddressRange() {
         Resource topic = new Resource(ResourceType.TOPIC, "t");
         AclRule deny =
                 new AclRule(topic, PatternType.LITERAL, "User:*", "10.9.0.0/16", AclOperation.READ, Permission.DENY);
         MachineFixture.accepted(
                 cluster.run(new MetadataCommand.CreateAcls(List.of(deny))).getFirst());
-        assertThat(cluster.image.metadataLevel(), is(6));
         assertThat(
                 new AccessRules(cluster.image.access().acls(), Set.of(), true)
                         .decide(List.of("User:ann"), "10.9.1.1", AclOperation.READ, topic),

@@ -332,8 +332,10 @@ class MetadataMachineTest {
     void aRegistrationThatWasHeldUpDoesNotReplaceTheNextOne() {
         NodeImage first = cluster.image.node(1).orElseThrow();
         RegisterNode late = RegisterNode.of(
-                cluster.image, new NodeImage(1, new UUID(8, 1), true, true, true, "", Map.of(), List.of()));
-        NodeImage living = new NodeImage(1, new UUID(8, 2), true, true, true, "", Map.of(), List.of());
+                cluster.image,
+                new NodeImage(1, new UUID(8, 1), true, true, true, "", NodeImage.withLevel(Map.of()), List.of()));
+        NodeImage living =
+                new NodeImage(1, new UUID(8, 2), true, true, true, "", NodeImage.withLevel(Map.of()), List.of());
         RegisterNode next = RegisterNode.of(cluster.image, living);
         accepted(cluster.run(next));
         assertThat(faultOf(cluster.run(late)), is(Fault.PRECONDITION_FAILED));
@@ -347,7 +349,8 @@ class MetadataMachineTest {
         accepted(cluster.create(cluster.assigned("a", Map.of(0, List.of(1)))));
         long seen = cluster.image.topic("a").orElseThrow().changedIndex();
         cluster.run(RegisterNode.of(
-                cluster.image, new NodeImage(1, new UUID(8, 1), true, true, true, "", Map.of(), List.of())));
+                cluster.image,
+                new NodeImage(1, new UUID(8, 1), true, true, true, "", NodeImage.withLevel(Map.of()), List.of())));
         assertThat(cluster.image.topic("a").orElseThrow().changedIndex(), is(seen));
     }
 

@@ -2,7 +2,6 @@ package io.jofka.node.metadata.decide;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
-import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -14,9 +13,7 @@ import io.jofka.node.metadata.ImageRecords;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ChangeTable;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.codec.ImageTables;
 import io.jofka.node.metadata.codec.RecordCodec;
@@ -27,8 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +42,6 @@ class TableDecisionsTest {
     @ValueSource(strings = {TierTables.STATE, FeatureTable.LINKS})
     void aControllerWithoutTheRulesOfATableDecidesNothingThatTheyCouldAffect(String table) {
         assertThrows(IllegalStateException.class, () -> change(table, 0, Map.of("a", VALUE)));
-        cluster.replay(new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, MetadataLevel.supported()));
         cluster.replay(new MetadataRecord.TableChange(table, 1, Map.of("a", VALUE)));
         var failure = assertThrows(IllegalStateException.class, () -> cluster.create(cluster.topic("t", 1, 1)));
         assertThat(failure.getMessage(), is("This controller lacks the rules of the table '" + table + "'"));
@@ -66,55 +60,6 @@ class TableDecisionsTest {
         assertThat(MachineFixture.faultOf(change("t", 0, Map.of("b", VALUE))), is(Fault.PRECONDITION_FAILED));
         assertThat(cluster.image.table("t").rows().keySet(), contains("a"));
         assertThat(cluster.image.table("other"), is(FeatureTable.EMPTY));
-    }
-
-    @Test
-    void theFirstChangeRaisesTheLevelOnceAllNodesSupportIt() {
-        registerOldNode();
-        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("a", VALUE))), is(Fault.FEATURE_OFF));
-        assertThat(cluster.image.metadataLevel(), is(1));
-
-        cluster.replay(new MetadataRecord.RemoveNode(2));
-        change("t", 0, Map.of("a", VALUE));
-        assertThat(cluster.image.metadataLevel(), is(7));
-    }
-
-    private void registerOldNode() {
-        NodeImage old = new NodeImage(
-                2,
-                new UUID(7, 2),
-                true,
-                false,
-                true,
-                "",
-                Map.of("kafka", new NodeImage.Endpoint("h", 9092)),
-                List.of());
-        cluster.run(MetadataCommand.RegisterNode.of(cluster.image, old));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"schema", "new topic", "changed topic"})
-    void theFirstUseOfSchemasRaisesTheLevelOnceAllNodesSupportIt(String use) {
-        cluster.create(cluster.topic("plain", Map.of()));
-        Supplier<Outcome<?>> first = () -> switch (use) {
-            case "schema" -> change(FeatureTable.SCHEMAS, 0, Map.of("a", VALUE));
-            case "new topic" -> cluster.create(cluster.topic("typed", Map.of("schema.value", "id")));
-            default ->
-                cluster.run(new MetadataCommand.AlterConfigs(List.of(new MetadataCommand.ConfigChange(
-                                true,
-                                "plain",
-                                List.of(new MetadataCommand.ConfigOp(
-                                        MetadataCommand.ConfigOp.Kind.SET, "schema.key", "full")),
-                                Optional.empty()))))
-                        .getFirst();
-        };
-        registerOldNode();
-        assertThat(first.get().toString(), containsString("level 9, which these nodes do not support: 2."));
-        assertThat(cluster.image.metadataLevel(), is(1));
-
-        cluster.replay(new MetadataRecord.RemoveNode(2));
-        MachineFixture.accepted(first.get());
-        assertThat(cluster.image.metadataLevel(), is(9));
     }
 
     @Test

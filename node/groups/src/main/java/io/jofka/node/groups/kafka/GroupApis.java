@@ -9,7 +9,6 @@ import static io.jofka.node.kafka.ApiRights.needs;
 
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.kafka.ServedApi;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.server.Platform;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,8 +31,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** The Kafka APIs of groups and their offsets. */
 public final class GroupApis {
     private static final int MARGIN_MS = 10_000;
-    private static final ServedApi.KafkaFeature STREAMS =
-            new ServedApi.KafkaFeature("streams.version", 1, MetadataLevel.STREAMS_GROUPS);
 
     private GroupApis() {}
 
@@ -103,18 +100,13 @@ public final class GroupApis {
                                 groups, platform.node().random())::handle,
                         "assignors uniform and range"),
                 new ServedApi<StreamsGroupHeartbeatRequestData>(
-                                ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                                needs(GROUP, READ).and(TOPIC, DESCRIBE),
-                                StreamsGroupHeartbeatRequestData::new,
-                                new StreamsGroupHeartbeatHandler(
-                                        groups,
-                                        new StreamsFeature(
-                                                platform.images(),
-                                                platform.metadata().cluster()),
-                                        new InternalTopicCreation(
-                                                platform.metadata().topics()))::handle,
-                                "announced when all nodes know it; no regular expressions for source topics")
-                        .partOf(STREAMS));
+                        ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                        needs(GROUP, READ).and(TOPIC, DESCRIBE),
+                        StreamsGroupHeartbeatRequestData::new,
+                        new StreamsGroupHeartbeatHandler(
+                                groups,
+                                platform.images(), new InternalTopicCreation(platform.metadata().topics()))::handle,
+                        "no regular expressions for source topics"));
     }
 
     private static List<ServedApi<?>> descriptions(Platform platform, GroupService groups) {
@@ -145,12 +137,11 @@ public final class GroupApis {
                         new ConsumerGroupDescribeHandler(groups, platform.images())::handle,
                         "groups of the consumer protocol (KIP-848)"),
                 new ServedApi<StreamsGroupDescribeRequestData>(
-                                ApiKeys.STREAMS_GROUP_DESCRIBE,
-                                needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE),
-                                StreamsGroupDescribeRequestData::new,
-                                new StreamsGroupDescribeHandler(groups)::handle,
-                                "groups of Kafka Streams with group.protocol=streams (KIP-1071), without the descriptions that"
-                                        + " StreamsGroupTopologyDescriptionUpdate stores")
-                        .partOf(STREAMS));
+                        ApiKeys.STREAMS_GROUP_DESCRIBE,
+                        needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE),
+                        StreamsGroupDescribeRequestData::new,
+                        new StreamsGroupDescribeHandler(groups)::handle,
+                        "groups of Kafka Streams with group.protocol=streams (KIP-1071), without the descriptions that"
+                                + " StreamsGroupTopologyDescriptionUpdate stores"));
     }
 }

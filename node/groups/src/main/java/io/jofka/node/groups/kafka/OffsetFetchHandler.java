@@ -138,18 +138,13 @@ record OffsetFetchHandler(GroupService service, MetadataImages images) {
                                                 : responses(image, topics, byId, offsets, call)),
                         (error, detail) -> new OffsetFetchResponseGroup()
                                 .setGroupId(group.groupId())
-                                .setErrorCode(ofGroup(error).code())));
+                                .setErrorCode(error.code())));
     }
 
     private CompletableFuture<Outcome<Offsets>> withImplied(String group, Offsets committed, ImpliedOffsets implied) {
         return service.groups()
                 .ask(implied.request(group), GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> outcome.map(stored -> implied.addTo(committed, stored)));
-    }
-
-    /** Clients expect UNSTABLE_OFFSET_COMMIT only for partitions; a coordinator of an earlier version names none. */
-    private static Errors ofGroup(Errors error) {
-        return error == Errors.UNSTABLE_OFFSET_COMMIT ? Errors.COORDINATOR_LOAD_IN_PROGRESS : error;
     }
 
     private static Optional<TopicImage> topic(ClusterImage image, OffsetFetchRequestTopics topic, boolean byId) {

@@ -1,5 +1,6 @@
 package io.jofka.node.groups.kafka;
 
+import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * StreamsGroupHeartbeat (KIP-1071): an instance of Kafka Streams joins, stays in or leaves its group and receives its
  * tasks. Internal topics that the application lacks are created before the response.
  */
-record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature, InternalTopicCreation creation) {
+record StreamsGroupHeartbeatHandler(GroupService service, MetadataImages images, InternalTopicCreation creation) {
     HandlerReply handle(StreamsGroupHeartbeatRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         if (request.topology() != null) {
@@ -52,14 +53,7 @@ record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature
         } catch (ApiException invalid) {
             return new HandlerReply.Now(rejected(Errors.forException(invalid), invalid.getMessage()));
         }
-        if (heartbeat.epoch() != ConsumerHeartbeat.JOIN) {
-            return new HandlerReply.Later(ask(heartbeat, call).thenApply(HandlerReply.Now::new));
-        }
-        return new HandlerReply.Later(feature.ensureEnabled(GroupService.TIMEOUT_MS)
-                .thenCompose(obstacle -> obstacle.isPresent()
-                        ? CompletableFuture.completedFuture(rejected(Errors.UNSUPPORTED_VERSION, obstacle.get()))
-                        : ask(heartbeat, call))
-                .thenApply(HandlerReply.Now::new));
+        return new HandlerReply.Later(ask(heartbeat, call).thenApply(HandlerReply.Now::new));
     }
 
     private CompletableFuture<StreamsGroupHeartbeatResponseData> ask(StreamsHeartbeat heartbeat, RequestContext call) {
@@ -193,7 +187,7 @@ record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature
     private List<StreamsGroupHeartbeatResponseData.TopicPartition> topics(PartitionSet partitions) {
         Map<String, StreamsGroupHeartbeatResponseData.TopicPartition> topics = new TreeMap<>();
         for (TopicPartition partition : partitions) {
-            feature.images()
+            images
                     .current()
                     .topic(partition.topicId())
                     .ifPresent(topic -> topics.computeIfAbsent(

@@ -272,7 +272,7 @@ public sealed interface GroupRequest<A extends GroupResponse> {
         IGNORE,
         /** Fails with UNSTABLE_OFFSET_COMMIT. */
         REFUSE,
-        /** Names these partitions in the answer. Coordinators of earlier versions refuse instead. */
+        /** Names these partitions in the answer. */
         REPORT
     }
 

@@ -160,8 +160,7 @@ public final class ResponseCodec {
         String leader = in.text();
         boolean skipAssignment = in.flag();
         List<JoinedMember> members = in.list(from -> new JoinedMember(from.text(), from.optionalText(), from.bytes()));
-        // earlier versions do not name the former leader
-        Optional<String> former = skipAssignment ? Optional.of(in.hasMore() ? in.text() : "") : Optional.empty();
+        Optional<String> former = skipAssignment ? Optional.of(in.text()) : Optional.empty();
         return new Joined(member, generation, protocolType, protocol, leader, former, members);
     }
 

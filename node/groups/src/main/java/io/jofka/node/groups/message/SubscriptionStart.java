@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * What existed when a group that starts at the latest record first subscribed to a name. It reads everything that was created later from its start.
- * Stored as an offset of a topic that cannot exist, which earlier versions hide and delete.
+ * Stored as an offset of a topic that cannot exist.
  *
  * @param name of a topic, or {@link #PATTERN}
  * @param metadataIndex topics with a higher one were created later

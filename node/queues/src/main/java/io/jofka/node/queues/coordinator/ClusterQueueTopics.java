@@ -2,7 +2,6 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.QueueTopics;
 import java.util.Objects;
@@ -26,7 +25,6 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     @Override
     protected boolean isValidFor(ClusterImage before, ClusterImage after) {
         return after.table(QueueCatalog.TABLE).revision() == revision()
-                && after.metadataLevel() == before.metadataLevel()
                 && super.isValidFor(before, after)
                 && after.changedTopics(before).orElseThrow().stream()
                         .allMatch(id -> before.topic(id)
@@ -39,11 +37,6 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
         return image.topic(topicId)
                 .map(topic -> catalog.timeRetentionMs(image, topic))
                 .orElse(0L);
-    }
-
-    @Override
-    public boolean isUpgraded() {
-        return image.metadataLevel() >= MetadataRecord.Feature.OUTCOMES_LEVEL;
     }
 
     @Override

@@ -273,18 +273,6 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
     }
 
-    /** Raises the metadata level before a feature is used that older coordinators would ignore. */
-    public void requireLevel(int level) {
-        if (platform.images().current().metadataLevel() < level) {
-            var _ = valueOrThrow(platform.metadata()
-                    .cluster()
-                    .raiseLevel(level, TIMEOUT_MS)
-                    .join()
-                    .outcomes()
-                    .getFirst());
-        }
-    }
-
     public static ConfigOp set(ConfigKey key, String value) {
         return new ConfigOp(ConfigOp.Kind.SET, key.name(), value);
     }

@@ -2,7 +2,6 @@ package io.jofka.node.queues.coordinator;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -15,13 +14,9 @@ import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
-import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataLevel;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueAction;
-import io.jofka.node.queues.machine.QueueMachine;
 import io.jofka.node.queues.machine.QueueRecord;
 import io.jofka.node.queues.proto.Copied;
 import io.jofka.node.queues.proto.Describe;
@@ -69,9 +64,6 @@ public final class QueueCoordination implements AutoCloseable {
     private final ScheduledRecords scheduled;
     private final ShardedTopic<Request, QueueRecord> shards;
     private final ShardRouter<Request> router;
-
-    @GuardedBy("this")
-    private CompletableFuture<?> upgrade = CompletableFuture.completedFuture(true);
 
     private volatile Function<String, Optional<PushStatus>> pushes = _ -> Optional.empty();
 
@@ -134,7 +126,6 @@ public final class QueueCoordination implements AutoCloseable {
                 threads.execute(() -> report.accept(newRequest(name, queue).setFired(scheduled.fire(name, due))));
             case QueueAction.Report(String name, Description counts, Hold hold) -> {
                 if (isCoordinatedHere(name)) {
-                    var _ = upgrade();
                     monitor.report(name, withPush(name, counts, false));
                     holds.report(name, hold)
                             .filter(before -> before.getRevision() == hold.getRevision()
@@ -145,18 +136,6 @@ public final class QueueCoordination implements AutoCloseable {
                 }
             }
         }
-    }
-
-    /** Lets queues use their present format as soon as all nodes can read it. */
-    private synchronized CompletableFuture<?> upgrade() {
-        ClusterImage image = platform.images().current();
-        int level = MetadataRecord.Feature.OUTCOMES_LEVEL;
-        if (upgrade.isDone()
-                && image.metadataLevel() < level
-                && MetadataLevel.upgradeBlocker(image, level).isEmpty()) {
-            upgrade = platform.metadata().cluster().raiseLevel(level, RETRY_TIMEOUT_MS);
-        }
-        return upgrade;
     }
 
     private static Request.Builder newRequest(String name, long queue) {
@@ -207,9 +186,7 @@ public final class QueueCoordination implements AutoCloseable {
     /** Sends a request to the coordinator, and repeats it while that moves. The future never fails. */
     public CompletableFuture<Outcome<Reply>> askAsync(Request.Builder request) {
         return router.ask(request.build(), request.getExchange().getWaitMs() + RETRY_TIMEOUT_MS)
-                .thenApply(outcome -> outcome.isRejectedWith(Fault.NOT_IMPLEMENTED)
-                        ? Outcome.rejected(Fault.COORDINATOR_NOT_AVAILABLE, QueueMachine.OTHER_VERSION)
-                        : outcome.map(Reply.class::cast));
+                .thenApply(outcome -> outcome.map(Reply.class::cast));
     }
 
     /** Waits for the reply, or throws a problem. Records that are locked too late for the caller are given back. */
@@ -283,13 +260,12 @@ public final class QueueCoordination implements AutoCloseable {
                 : 0;
     }
 
-    /** Raises the metadata level and creates the topic of the shards, on first use. Throws a problem if it cannot. */
+    /** Creates the topic of the shards, on first use. Throws a problem if it cannot. */
     void prepare(String queue) {
         if (shards.locate(queue, RETRY_TIMEOUT_MS).join()
                 instanceof ShardLocation.Nowhere(Fault fault, String detail)) {
             throw new ProblemException(fault, detail);
         }
-        var _ = upgrade().join();
     }
 
     /** -1 if it has none at the moment. */

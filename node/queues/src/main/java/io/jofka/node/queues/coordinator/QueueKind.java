@@ -13,7 +13,6 @@ import io.jofka.node.coordinator.ShardLog;
 import io.jofka.node.coordinator.ShardWire;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueAction;
@@ -47,11 +46,6 @@ record QueueKind(QueueCatalog catalog, QueueLimits limits, BiConsumer<QueueActio
     @Override
     public String topic() {
         return TopicNames.INTERNAL_PREFIX + "queues";
-    }
-
-    @Override
-    public int metadataLevel() {
-        return MetadataLevel.QUEUES;
     }
 
     @Override

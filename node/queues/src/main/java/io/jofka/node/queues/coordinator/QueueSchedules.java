@@ -2,7 +2,6 @@ package io.jofka.node.queues.coordinator;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.jofka.api.batch.Murmur2;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.DeletedSchedule;
 import io.jofka.node.queues.proto.Reply;
@@ -74,7 +73,6 @@ public record QueueSchedules(QueueAdmin admin, QueueRef queue) {
 
     /** Sends a request that changes a schedule. */
     public Reply change(UnaryOperator<Request.Builder> change) {
-        admin.requireLevel(MetadataRecord.Feature.OUTCOMES_LEVEL);
         QueueRef marked = queue.definition().getHasSchedules()
                 ? queue
                 : admin.change(queue.name(), false, next -> next.setHasSchedules(true));

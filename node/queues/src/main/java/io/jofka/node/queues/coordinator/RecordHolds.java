@@ -4,7 +4,6 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Hold;
@@ -93,10 +92,7 @@ public final class RecordHolds implements AutoCloseable {
                 .build();
         addPending(hold);
         CompletableFuture.allOf(image.nodes().stream()
-                        .filter(node -> node.broker()
-                                && !node.fenced()
-                                && node.id() != platform.nodeId()
-                                && node.metadataLevel() >= MetadataRecord.Feature.SCHEDULES_LEVEL)
+                        .filter(node -> node.broker() && !node.fenced() && node.id() != platform.nodeId())
                         .map(node -> platform.net()
                                 .call(node.id(), REOPEN, hold.toByteArray(), POLL_MS)
                                 .exceptionallyCompose(_ -> new CompletableFuture<byte[]>()

@@ -12,11 +12,9 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.kafka.ApiRights;
 import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.kafka.handler.GroupErrors;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.server.Platform;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
@@ -29,8 +27,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The Kafka APIs of share groups. Those between Kafka's brokers have no counterpart. */
 public final class ShareApis {
-    private static final ServedApi.KafkaFeature SHARE =
-            new ServedApi.KafkaFeature("share.version", 2, MetadataLevel.QUEUES);
 
     private ShareApis() {}
 
@@ -41,51 +37,49 @@ public final class ShareApis {
                 new ShareRecords(platform, admin.queues(), new ShareSessions(platform.nodeId(), admin.queues()));
         ApiRights read = needs(GROUP, READ).and(TOPIC, READ);
         ApiRights describe = needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE);
-        return Stream.<ServedApi<?>>of(
-                        new ServedApi<ShareGroupHeartbeatRequestData>(
-                                ApiKeys.SHARE_GROUP_HEARTBEAT,
-                                needs(GROUP, READ).and(TOPIC, DESCRIBE),
-                                ShareGroupHeartbeatRequestData::new,
-                                members::heartbeat,
-                                "announced when all nodes know queues; every member is assigned all partitions"),
-                        new ServedApi<ShareGroupDescribeRequestData>(
-                                ApiKeys.SHARE_GROUP_DESCRIBE,
-                                describe,
-                                ShareGroupDescribeRequestData::new,
-                                members::describe,
-                                ""),
-                        new ServedApi<ShareFetchRequestData>(
-                                ApiKeys.SHARE_FETCH,
-                                read,
-                                ShareFetchRequestData::new,
-                                records::fetch,
-                                "ignores MinBytes and BatchSize"),
-                        new ServedApi<ShareAcknowledgeRequestData>(
-                                ApiKeys.SHARE_ACKNOWLEDGE,
-                                read,
-                                ShareAcknowledgeRequestData::new,
-                                records::acknowledge,
-                                "also at a node that no longer leads the partition"),
-                        new ServedApi<DescribeShareGroupOffsetsRequestData>(
-                                ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
-                                describe,
-                                DescribeShareGroupOffsetsRequestData::new,
-                                offsets::describe,
-                                "dead records count as done"),
-                        new ServedApi<AlterShareGroupOffsetsRequestData>(
-                                ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-                                read,
-                                AlterShareGroupOffsetsRequestData::new,
-                                offsets::alter,
-                                ""),
-                        new ServedApi<DeleteShareGroupOffsetsRequestData>(
-                                ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
-                                needs(GROUP, DELETE).and(TOPIC, READ),
-                                DeleteShareGroupOffsetsRequestData::new,
-                                offsets::delete,
-                                "removes the topics from the queue"))
-                .<ServedApi<?>>map(api -> api.partOf(SHARE))
-                .toList();
+        return List.of(
+                new ServedApi<ShareGroupHeartbeatRequestData>(
+                        ApiKeys.SHARE_GROUP_HEARTBEAT,
+                        needs(GROUP, READ).and(TOPIC, DESCRIBE),
+                        ShareGroupHeartbeatRequestData::new,
+                        members::heartbeat,
+                        "every member is assigned all partitions"),
+                new ServedApi<ShareGroupDescribeRequestData>(
+                        ApiKeys.SHARE_GROUP_DESCRIBE,
+                        describe,
+                        ShareGroupDescribeRequestData::new,
+                        members::describe,
+                        ""),
+                new ServedApi<ShareFetchRequestData>(
+                        ApiKeys.SHARE_FETCH,
+                        read,
+                        ShareFetchRequestData::new,
+                        records::fetch,
+                        "ignores MinBytes and BatchSize"),
+                new ServedApi<ShareAcknowledgeRequestData>(
+                        ApiKeys.SHARE_ACKNOWLEDGE,
+                        read,
+                        ShareAcknowledgeRequestData::new,
+                        records::acknowledge,
+                        "also at a node that no longer leads the partition"),
+                new ServedApi<DescribeShareGroupOffsetsRequestData>(
+                        ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+                        describe,
+                        DescribeShareGroupOffsetsRequestData::new,
+                        offsets::describe,
+                        "dead records count as done"),
+                new ServedApi<AlterShareGroupOffsetsRequestData>(
+                        ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                        read,
+                        AlterShareGroupOffsetsRequestData::new,
+                        offsets::alter,
+                        ""),
+                new ServedApi<DeleteShareGroupOffsetsRequestData>(
+                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                        needs(GROUP, DELETE).and(TOPIC, READ),
+                        DeleteShareGroupOffsetsRequestData::new,
+                        offsets::delete,
+                        "removes the topics from the queue"));
     }
 
     /** The error for a refusal of a coordinator. Clients try again if the cause is a leader or controller that moves. */

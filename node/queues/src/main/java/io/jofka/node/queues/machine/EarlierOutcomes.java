@@ -9,7 +9,6 @@ import io.jofka.node.queues.proto.Ending;
 import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.LabelledRanges;
 import io.jofka.node.queues.proto.OpenPage;
-import io.jofka.node.queues.proto.OutcomeBlock;
 import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Range;
@@ -25,12 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the outcomes of format 2, and writes them while a node of the cluster knows no other. They are positions under keys without a
+ * Converts the outcomes of formats 1 and 2. They are positions under keys without a
  * topic, whose partition is a slot: 0 has the summary, 1 to 1,000 the last endings, and then causes and minutes take turns.
  */
 final class EarlierOutcomes {
@@ -49,9 +47,6 @@ final class EarlierOutcomes {
 
     private final Map<TopicPartition, Position> positions = new HashMap<>();
     private final BitSet storedSlots = new BitSet();
-
-    /** Stored slots that are out of date. */
-    private final BitSet staleSlots = new BitSet();
 
     EarlierOutcomes(QueueState queue) {
         this.queue = queue;
@@ -125,7 +120,6 @@ final class EarlierOutcomes {
                 .forEach(ending -> Optional.ofNullable(
                                 unconverted.get(Ids.of(ending.getRange().getPartition())))
                         .ifPresent(partition -> addDetails(partition, ending)));
-        staleSlots.or(storedSlots);
         replayed.clear();
         positions.clear();
     }
@@ -221,77 +215,15 @@ final class EarlierOutcomes {
         return ranges;
     }
 
-    /** Null if no range has a label. */
-    private static Position.@Nullable Builder encode(@Nullable OutcomeBlock block, ToLongFunction<OutcomeRange> label) {
-        LabelledRanges.Builder labels = LabelledRanges.newBuilder();
-        long end = 0;
-        for (OutcomeRange range : block == null ? List.<OutcomeRange>of() : OutcomeRange.decode(block)) {
-            if (label.applyAsLong(range) > 0) {
-                labels.addGaps(range.first() - end)
-                        .addLengths(range.end() - range.first())
-                        .addLabels(label.applyAsLong(range));
-                end = range.end();
-            }
+    /** Adds tombstones for the slots in the log. */
+    void deleteSlots(List<QueueRecord> into) {
+        for (int slot = storedSlots.nextSetBit(0); slot >= 0; slot = storedSlots.nextSetBit(slot + 1)) {
+            into.add(new QueueRecord(
+                    keyOf(queue.id)
+                            .setPosition(Partition.newBuilder().setPartition(slot))
+                            .build(),
+                    null));
         }
-        return block == null || end == 0
-                ? null
-                : Position.newBuilder().setLabels(labels.setPartition(block.getPartition()));
-    }
-
-    /** Writes a block as its causes and its minutes. The latter also carry it whole, for the next coordinator of this version. */
-    void store(int slot, @Nullable OutcomeBlock block, List<QueueRecord> into) {
-        // its position says which of them are known
-        Optional.ofNullable(block)
-                .map(changed -> queue.find(changed.getPartition()))
-                .ifPresent(queue::markDirty);
-        Position.Builder minutes = encode(
-                block,
-                range -> range.is(JobOutcome.Kind.NONE)
-                        ? 0
-                        : Math.max(1, range.outcome().getMinute()));
-        put(
-                FIRST_CAUSES + 2 * slot,
-                encode(block, range -> causeOf(range.outcome().getKind())),
-                into);
-        put(
-                FIRST_CAUSES + 2 * slot + 1,
-                minutes == null ? null : minutes.setOutcomes(Objects.requireNonNull(block)),
-                into);
-    }
-
-    void store(Summary summary, List<QueueRecord> into) {
-        Position.Builder value =
-                Position.newBuilder().setExpired(summary.getExpired()).setLastDeliveryMs(summary.getLastDeliveryMs());
-        put(0, value.getExpired() > 0 || value.getLastDeliveryMs() > 0 ? value : null, into);
-    }
-
-    /** Tells earlier versions what the queue does not know. */
-    Position.Builder withLimits(Position.Builder position, PartitionState partition) {
-        position.setHistoryStart(queue.outcomes.promptFrom(partition)).setTimesStart(0);
-        queue.outcomes
-                .between(partition, 0, queue.outcomes.horizon(partition))
-                .forEach(range -> position.setRemovalsStart(
-                                range.is(JobOutcome.Kind.FORGOTTEN) ? range.end() : position.getRemovalsStart())
-                        .setTimesStart(Math.max(
-                                position.getTimesStart(), range.hasExactMinute() ? 0 : range.latestMinute() + 1)));
-        return position;
-    }
-
-    /** Deletes the slots that were not written since the conversion, or all. */
-    void deleteSlots(boolean all, List<QueueRecord> into) {
-        BitSet deleted = all ? storedSlots : staleSlots;
-        for (int slot = deleted.nextSetBit(0); slot >= 0; slot = deleted.nextSetBit(slot + 1)) {
-            put(slot, null, into);
-        }
-    }
-
-    private void put(int slot, Position.@Nullable Builder value, List<QueueRecord> into) {
-        if (value != null || storedSlots.get(slot)) {
-            Partition withoutTopic = Partition.newBuilder().setPartition(slot).build();
-            into.add(
-                    QueueRecord.of(keyOf(queue.id).setPosition(withoutTopic), value, StoredValue.Builder::setPosition));
-        }
-        storedSlots.set(slot, value != null);
-        staleSlots.clear(slot);
+        storedSlots.clear();
     }
 }

@@ -133,15 +133,6 @@ final class JobOutcomes {
         return between(partition, offset, offset + 1).findFirst().orElseThrow().outcome();
     }
 
-    /** From this offset on, every finished job was done at its first delivery. */
-    long promptFrom(PartitionState partition) {
-        OutcomeRange last =
-                of(partition).isEmpty() ? null : of(partition).lastEntry().getValue().last;
-        return last != null && last.end() == Long.MAX_VALUE
-                ? Math.min(last.first(), partition.position)
-                : partition.position;
-    }
-
     /** Notes jobs below the position that have just ended. */
     void add(PartitionState partition, long first, long end, JobOutcome outcome) {
         OutcomeRange future =
@@ -330,11 +321,6 @@ final class JobOutcomes {
 
     long heapBytes() {
         return heapBytes;
-    }
-
-    /** All blocks have to be stored again. */
-    void markAllChanged() {
-        blocks.values().forEach(some -> some.values().forEach(block -> pending.put(block.slot, block.message())));
     }
 
     /** Passes on the slots that have changed since the last call; a null block frees its slot. */

@@ -70,9 +70,7 @@ record QueueAdminRequests(QueueState queue, long nowMs) {
     }
 
     Description describe(String problem) {
-        Description.Builder description = counts(problem)
-                .addAllSchedules(queue.schedules.earlierStatuses(nowMs))
-                .addAllMembers(queue.members.all());
+        Description.Builder description = counts(problem).addAllMembers(queue.members.all());
         for (PartitionState partition : queue.partitions.values()) {
             description.addPartitions(PartitionProgress.newBuilder()
                     .setPartition(partition.message)

@@ -84,7 +84,7 @@ final class QueueDecisions<T> {
             case RESTORE_OPEN -> outcome = new OpenPages(queue).restore(request.getRestoreOpen());
             case LIST_SCHEDULES, GET_SCHEDULE, SET_SCHEDULE, UPDATE_SCHEDULE, DELETE_SCHEDULE, RESTORE_SCHEDULE ->
                 outcome = queue.schedules.decide(request, nowMs);
-            case HOLD_SCHEDULES_MS -> queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs(), nowMs, reply);
+            case HOLD_SCHEDULES_MS -> queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs(), reply);
             case CONFIRMED -> queue.rate.confirm(request.getConfirmed());
             case FIRED -> queue.schedules.fired(request.getFired(), nowMs);
             case SCANNED -> request.getScanned().getPartitionsList().forEach(one -> Scans.apply(queue, one, nowMs));

@@ -32,7 +32,7 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     public static final String LOCK_EXPIRED = "The lock expired.";
 
     /** Why a request fails during a rolling upgrade. */
-    public static final String OTHER_VERSION =
+    static final String OTHER_VERSION =
             "The coordinator of the queue runs another version of Jofka. Repeat the request when all nodes are upgraded.";
 
     /** Runs that one step changes, so that other requests are served in between. */

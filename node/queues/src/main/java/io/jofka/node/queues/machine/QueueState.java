@@ -54,14 +54,15 @@ final class QueueState {
 
     private final Set<PartitionState> dirtyPartitions = new LinkedHashSet<>();
     private final QueueLimits limits;
+    private final EarlierSchedules earlierSchedules = new EarlierSchedules();
 
     /** By slot, until the queue is defined. */
     private final ArrayList<@Nullable InFlightRange> replayed = new ArrayList<>();
 
     private QueueTopics.@Nullable Defined defined;
 
-    /** Whether it stores its records in the present format. The log then has its summary. */
-    private boolean isUpgraded;
+    /** Whether the log had a summary, which the formats 1 and 2 lack. */
+    private boolean hadSummary;
 
     private long usedOpenBytes;
     private long usedFinishedBytes;
@@ -83,11 +84,11 @@ final class QueueState {
         switch (key.getKindCase()) {
             case OUTCOMES -> outcomes.replay(key.getOutcomes(), value);
             case SUMMARY -> {
-                isUpgraded = value != null;
+                hadSummary = value != null;
                 summary.clear().mergeFrom(value == null ? Summary.getDefaultInstance() : value.getSummary());
             }
             case SCHEDULE -> schedules.replay(key.getSchedule(), value);
-            case SCHEDULE_ID -> schedules.earlier.replay(key.getScheduleId(), value);
+            case SCHEDULE_ID -> earlierSchedules.replay(key.getScheduleId(), value);
             case POSITION -> {
                 PartitionState partition = partition(Ids.of(key.getPosition()));
                 partition.isStored = value != null;
@@ -135,7 +136,7 @@ final class QueueState {
      */
     void loaded(long lockedUntilMs) {
         outcomes.loaded(partitions, lockedUntilMs);
-        summary.mergeFrom(isUpgraded ? Summary.getDefaultInstance() : earlier.summary());
+        summary.mergeFrom(hadSummary ? Summary.getDefaultInstance() : earlier.summary());
         endpoint.replay(summary.getPush());
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
         for (InFlightRange run : replayed) {
@@ -176,17 +177,14 @@ final class QueueState {
     /** Follows the metadata: adds new partitions, and forgets those that the queue no longer has. */
     void define(QueueTopics.Defined next, QueueTopics topics, long nowMs) {
         boolean rescans = defined != null && !defined.settings().scansLike(next.settings());
+        schedules.define(topics);
         if (defined == null) {
             earlier.convert(next.definition(), nowMs);
-            isSummaryDirty |= !isUpgraded;
-        }
-        schedules.define(next.definition(), topics, isUpgraded);
-        if (topics.isUpgraded() && !isUpgraded) {
-            isUpgraded = true;
-            isSummaryDirty = true;
-            outcomes.markAllChanged();
-            schedules.upgrade();
-            partitions.values().forEach(this::markDirty);
+            if (!hadSummary) {
+                earlierSchedules.convert(next.definition()).forEach(one -> schedules.put(one.getName(), one));
+                partitions.values().forEach(this::markDirty);
+                isSummaryDirty = true;
+            }
         }
         PushTarget push = next.definition().getPush();
         boolean hasNewUrl =
@@ -348,42 +346,32 @@ final class QueueState {
     /** Adds the records that store the changes since the last call. */
     void store(List<QueueRecord> into) {
         // in this order, nothing leaves the log before what replaces it is there
-        schedules.store(id, isUpgraded, into);
+        schedules.store(id, into);
         storeOutcomes(into);
         open.store(id, into);
         for (PartitionState partition : dirtyPartitions) {
             boolean exists = partitions.get(partition.id) == partition;
             if (exists || partition.isStored) {
                 partition.isStored = exists;
-                Position.Builder position = isUpgraded
-                        ? partition.stored().setFormat(EarlierOutcomes.PRESENT_FORMAT)
-                        : earlier.withLimits(partition.stored(), partition);
                 into.add(QueueRecord.of(
                         keyOf(id).setPosition(partition.message),
-                        exists ? position : null,
+                        exists ? partition.stored().setFormat(EarlierOutcomes.PRESENT_FORMAT) : null,
                         StoredValue.Builder::setPosition));
             }
         }
         dirtyPartitions.clear();
         members.store(id, into);
-        earlier.deleteSlots(isUpgraded || defined == null, into);
-        schedules.earlier.store(id, into);
+        earlier.deleteSlots(into);
+        earlierSchedules.deleteStates(id, into);
         reportMemory(open.heapBytes() + schedules.heapBytes(), outcomes.heapBytes());
     }
 
     private void storeOutcomes(List<QueueRecord> into) {
-        outcomes.store((slot, block) -> {
-            if (isUpgraded) {
-                into.add(QueueRecord.of(keyOf(id).setOutcomes(slot), block, StoredValue.Builder::setOutcomes));
-            } else {
-                earlier.store(slot, block, into);
-            }
-        });
-        if (isSummaryDirty && isUpgraded) {
+        outcomes.store((slot, block) ->
+                into.add(QueueRecord.of(keyOf(id).setOutcomes(slot), block, StoredValue.Builder::setOutcomes)));
+        if (isSummaryDirty) {
             Summary.Builder stored = defined == null ? null : summary.setPush(endpoint.stored());
             into.add(QueueRecord.of(keyOf(id).setSummary(true), stored, StoredValue.Builder::setSummary));
-        } else if (isSummaryDirty) {
-            earlier.store(summary.build(), into);
         }
         isSummaryDirty = false;
     }

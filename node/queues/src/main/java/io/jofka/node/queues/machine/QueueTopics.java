@@ -16,9 +16,6 @@ public interface QueueTopics extends Topics {
 
     Optional<Defined> queue(long id);
 
-    /** Whether all nodes can read the present format of stored records. */
-    boolean isUpgraded();
-
     /** The topic's {@code retention.ms}; 0 if that has no limit, or if the topic also deletes by size or key. */
     long timeRetentionMs(UUID topicId);
 

@@ -5,14 +5,12 @@ import static io.jofka.node.queues.machine.QueueRecord.keyOf;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Fired;
 import io.jofka.node.queues.proto.Offset;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.Request;
 import io.jofka.node.queues.proto.Schedule;
 import io.jofka.node.queues.proto.ScheduleState;
-import io.jofka.node.queues.proto.ScheduleStatus;
 import io.jofka.node.queues.proto.ScheduleView;
 import io.jofka.node.queues.proto.StoredValue;
 import io.jofka.node.shard.ClockReading;
@@ -68,8 +66,6 @@ final class Schedules {
         }
     }
 
-    final EarlierSchedules earlier = new EarlierSchedules();
-
     private final QueueState queue;
     private final NavigableMap<String, Timer> timers = new TreeMap<>();
 
@@ -95,29 +91,16 @@ final class Schedules {
         changed.clear();
     }
 
-    /** @param isUpgraded whether the log has the schedules, and not the definition */
-    void define(Definition definition, QueueTopics current, boolean isUpgraded) {
+    void define(QueueTopics current) {
         boolean isFirst = topics == null;
         topics = current;
         if (isFirst) {
             timers.values().forEach(timer -> plan(timer, times().nextMs(timer.schedule())));
         }
-        if (isUpgraded) {
-            earlier.clear();
-        } else {
-            earlier.define(definition, this::put);
-        }
-    }
-
-    /** All have to be stored in the present format. */
-    void upgrade() {
-        changed.addAll(timers.keySet());
-        earlier.clear();
     }
 
     void removeAll() {
         List.copyOf(timers.keySet()).forEach(name -> put(name, null));
-        earlier.clear();
     }
 
     private ScheduleTimes times() {
@@ -128,7 +111,7 @@ final class Schedules {
         return Optional.ofNullable(timers.get(name)).map(Timer::schedule);
     }
 
-    private void put(String name, @Nullable Schedule schedule) {
+    void put(String name, @Nullable Schedule schedule) {
         Timer timer = timers.computeIfAbsent(name, Timer::new);
         heapBytes -= timer.bytes.isEmpty() ? 0 : timer.heapBytes();
         changed.add(name);
@@ -141,7 +124,6 @@ final class Schedules {
         timer.bytes = schedule.toByteString();
         timer.lastMs = schedule.getState().getLastMs();
         heapBytes += timer.heapBytes();
-        earlier.put(schedule);
         plan(timer, topics == null ? 0 : times().nextMs(schedule));
     }
 
@@ -235,9 +217,8 @@ final class Schedules {
     }
 
     /** No schedule begins to fire until this monotonic time. */
-    void holdUntil(long monotonicMs, long nowMs, Reply.Builder reply) {
+    void holdUntil(long monotonicMs, Reply.Builder reply) {
         heldUntilMs = monotonicMs;
-        reply.getDescriptionBuilder().addAllSchedules(earlierStatuses(nowMs));
         if (firing == 0) {
             reply.setFiredSum(
                     timers.values().stream().mapToLong(one -> one.lastMs).sum());
@@ -333,29 +314,13 @@ final class Schedules {
                         + problems.firstEntry().getValue();
     }
 
-    /** Empty unless the queue is in format 2. */
-    List<ScheduleStatus> earlierStatuses(long nowMs) {
-        return earlier.statuses(name -> {
-            Timer timer = Objects.requireNonNull(timers.get(name));
-            long owedMs =
-                    times().nextMs(timer.schedule().toBuilder().setPaused(false).build());
-            ScheduleView.Builder view = view(timer.schedule());
-            return ScheduleStatus.newBuilder()
-                    .setLastMs(timer.lastMs)
-                    .setNextMs(view.getNextMs())
-                    .setProblem(view.getProblem())
-                    .setReachedMs(Math.max(timer.lastMs, Math.min(nowMs, owedMs - 1)))
-                    .setIsFiring(timer.isFiring);
-        });
-    }
-
     long heapBytes() {
         return heapBytes;
     }
 
-    /** Adds the records that store the changes since the last call, unless the queue is in format 2. */
-    void store(long id, boolean isUpgraded, List<QueueRecord> into) {
-        for (String name : isUpgraded ? changed : Set.<String>of()) {
+    /** Adds the records that store the changes since the last call. */
+    void store(long id, List<QueueRecord> into) {
+        for (String name : changed) {
             into.add(QueueRecord.of(
                     keyOf(id).setSchedule(name), find(name).orElse(null), StoredValue.Builder::setSchedule));
         }

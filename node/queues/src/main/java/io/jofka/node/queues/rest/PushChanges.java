@@ -5,7 +5,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.coordinator.RunAsIdentity;
@@ -55,12 +54,6 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
                 target(spec, queue.definition().hasPush() ? queue.definition().getPush() : DEFAULTS);
         ByteString secret = secret(spec);
         boolean replacesSecret = spec.secret() != null || Boolean.TRUE.equals(spec.rotateSecret());
-        if (target.getHeadersCount() > 0 || !target.getWhere().isEmpty()) {
-            admin.requireLevel(MetadataRecord.Feature.SCHEDULES_LEVEL);
-        }
-        if (!target.getHeaderPrefix().isEmpty()) {
-            admin.requireLevel(MetadataRecord.Feature.OUTCOMES_LEVEL);
-        }
         String details = "origin=" + Destinations.origin(target.getUrl());
         QueueRef changed = admin.runAudited("setQueuePush", queue.name(), details, () -> {
             boolean wasGone = queue.definition().hasPush()

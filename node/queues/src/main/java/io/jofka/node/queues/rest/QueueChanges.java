@@ -7,7 +7,6 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.queues.coordinator.DeletedQueues;
@@ -33,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and applies a {@code PUT} of a queue. Thread-safe; throws problems. */
@@ -86,10 +84,6 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
                 });
         admin.configure(name, ops, true);
         before.filter(_ -> !topics.containsAll(known)).ifPresent(queue -> prepareRemoval(queue, topics, isForced));
-        if (Stream.of(QueueConfigs.RATE, QueueConfigs.CONCURRENCY)
-                .anyMatch(key -> !next(ops, key).orElse("0").equals("0"))) {
-            admin.requireLevel(MetadataRecord.Feature.SCHEDULES_LEVEL);
-        }
         boolean resumes = next(ops, QueueConfigs.PAUSED).orElse("").equalsIgnoreCase("false");
         return admin.runAudited(before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
             if (before.isEmpty()) {

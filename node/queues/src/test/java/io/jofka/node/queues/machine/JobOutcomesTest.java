@@ -12,10 +12,13 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.JobCommand;
 import io.jofka.node.queues.proto.JobOutcome;
 import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Reply;
 import io.jofka.node.queues.proto.RestoreOpen;
 import io.jofka.node.queues.proto.SaveOpen;
 import io.jofka.node.queues.proto.Start;
+import io.jofka.node.queues.proto.StoredKey;
+import io.jofka.node.queues.proto.StoredValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -36,11 +39,11 @@ class JobOutcomesTest {
     private final QueueHistory limits = new QueueHistory(1);
 
     @ParameterizedTest
-    @CsvSource({"1, true", "2, true", "3, false"})
-    void overlappingChangesAgreeWithAnArrayAfterAFailoverAndARestore(long seed, boolean isUpgraded) {
+    @CsvSource({"1, 3", "2, 3", "3, 2"})
+    void overlappingChangesAgreeWithAnArrayAfterAFailoverAndARestore(long seed, int format) {
         SplittableRandom random = new SplittableRandom(seed);
         JobOutcome[] expected = new JobOutcome[OFFSETS];
-        QueueState queue = pausedQueue(limits, isUpgraded);
+        QueueState queue = pausedQueue(limits);
         List<QueueRecord> log = new ArrayList<>();
         for (int i = 0; i < 4_000; i++) {
             int first = i == 0 ? 0 : random.nextInt(OFFSETS);
@@ -54,15 +57,14 @@ class JobOutcomesTest {
             queue.outcomes.set(partition(queue), first, end, outcome);
             queue.store(log);
         }
-        assertThat(
-                "earlier versions can read it",
-                log.stream().allMatch(one -> one.key().hasPosition()),
-                is(!isUpgraded));
-        QueueState loaded = new QueueState(SimulatedTopic.QUEUE, limits);
-        log.forEach(record -> loaded.replay(record.key(), record.value()));
-        loaded.loaded(0);
-        define(loaded, limits, true);
-        QueueState restored = pausedQueue(limits, true);
+
+        if (format == 2) {
+            log.removeIf(record -> record.key().hasSummary());
+            log.replaceAll(JobOutcomesTest::inFormat2);
+            load(log).store(log);
+        }
+        QueueState loaded = load(log);
+        QueueState restored = pausedQueue(limits);
         int pages = 0;
         for (Reply reply = Reply.newBuilder()
                         .setNext(Ids.offset(Ids.of(PARTITION), 0))
@@ -92,7 +94,7 @@ class JobOutcomesTest {
 
     @Test
     void aRecordIsHeldFromItsEndAndNotFromItsProduction() {
-        QueueState queue = pausedQueue(limits, true);
+        QueueState queue = pausedQueue(limits);
         long hourMs = 3_600_000;
         done(queue, 0, 5, hourMs);
         done(queue, 6, 10, hourMs);
@@ -195,16 +197,36 @@ class JobOutcomesTest {
                 QueueState.outcome(JobOutcome.Kind.DONE, nowMs).setDeliveries(1).build());
     }
 
-    private static QueueState pausedQueue(QueueHistory limits, boolean isUpgraded) {
+    private QueueState load(List<QueueRecord> log) {
+        QueueState loaded = new QueueState(SimulatedTopic.QUEUE, limits);
+        log.forEach(record -> loaded.replay(record.key(), record.value()));
+        loaded.loaded(0);
+        define(loaded, limits);
+        return loaded;
+    }
+
+    /** There, a position has no format, and a block of outcomes is part of a position without a topic. */
+    private static QueueRecord inFormat2(QueueRecord record) {
+        StoredKey.Builder key = record.key().toBuilder();
+        StoredValue value = record.value();
+        Position.Builder position =
+                value == null ? null : value.getPosition().toBuilder().clearFormat();
+        if (key.hasOutcomes()) {
+            key.setPosition(Partition.newBuilder().setPartition(1_002 + 2 * key.getOutcomes()));
+            position = value == null ? null : Position.newBuilder().setOutcomes(value.getOutcomes());
+        }
+        return QueueRecord.of(key, position, StoredValue.Builder::setPosition);
+    }
+
+    private static QueueState pausedQueue(QueueHistory limits) {
         QueueState queue = new QueueState(SimulatedTopic.QUEUE, limits);
-        define(queue, limits, isUpgraded);
+        define(queue, limits);
         queue.seek(partition(queue), Start.newBuilder().setOffset(OFFSETS).build());
         return queue;
     }
 
-    private static void define(QueueState queue, QueueHistory limits, boolean isUpgraded) {
+    private static void define(QueueState queue, QueueHistory limits) {
         SimulatedTopic topic = new SimulatedTopic(limits.settings(false, 1, true));
-        topic.isUpgraded = isUpgraded;
         queue.define(topic.view().queue(queue.id).orElseThrow(), topic.view(), 0);
     }
 

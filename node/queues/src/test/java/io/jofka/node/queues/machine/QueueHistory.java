@@ -57,7 +57,6 @@ class QueueHistory implements QueueLimits {
         random = new SplittableRandom(seed);
         maxOpen = random.nextInt(4) == 0 ? 8 : 1_000;
         topic = new SimulatedTopic(settings(random.nextBoolean(), random.nextInt(1, 5), false));
-        topic.isUpgraded = random.nextInt(3) > 0;
         ledger = new QueueLedger(topic);
     }
 
@@ -312,10 +311,7 @@ class QueueHistory implements QueueLimits {
             case 9 -> topic.unstable = random.nextInt(3);
             case 10 -> ask(Request.newBuilder().setSeek(Seek.newBuilder().addOffsets(topic.seekTo(partition, offset))));
             case 11 -> truncate(partition, offset);
-            case 12 -> {
-                topic.isUpgraded |= random.nextInt(3) == 0;
-                configure(topic.settings);
-            }
+            case 12 -> configure(topic.settings);
             case 13, 14 -> lookUp(partition, offset);
             default -> commandAllDead(random.nextInt(4) == 0 ? JobCommand.Verb.PURGE : JobCommand.Verb.REQUEUE);
         }

@@ -41,9 +41,6 @@ final class SimulatedTopic {
     /** Records at the end of each log whose transaction is open. */
     int unstable;
 
-    /** Until then, the queue stores its records in format 2. */
-    boolean isUpgraded = true;
-
     QueueSettings settings;
     QueueSettings.Limits limits = new QueueSettings.Limits(0, 0, 1_000);
     /** Their expression is a period in milliseconds. */
@@ -94,11 +91,6 @@ final class SimulatedTopic {
             @Override
             public long timeRetentionMs(UUID topicId) {
                 return 0;
-            }
-
-            @Override
-            public boolean isUpgraded() {
-                return isUpgraded;
             }
 
             @Override

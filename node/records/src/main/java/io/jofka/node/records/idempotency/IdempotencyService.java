@@ -15,7 +15,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
@@ -109,7 +108,7 @@ public final class IdempotencyService {
             try {
                 KeyedRequest begun;
                 if (decision instanceof Decision.Start) {
-                    Lease lease = producers.acquire(areAllNodesUpgraded());
+                    Lease lease = producers.acquire();
                     KeyEntry entry = KeyEntry.started(
                                     key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs)
                             .encodedWith(schemas);
@@ -314,12 +313,6 @@ public final class IdempotencyService {
 
     private static ProblemException notStored() {
         return new ProblemException(Fault.COORDINATOR_NOT_AVAILABLE, "The idempotency keys could not be stored.");
-    }
-
-    /** Whether all nodes support idempotency keys with principals and epochs. */
-    public boolean areAllNodesUpgraded() {
-        return MetadataLevel.upgradeBlocker(images.current(), MetadataLevel.KEY_EPOCHS)
-                .isEmpty();
     }
 
     private static KeyedRequest shuttingDown() {

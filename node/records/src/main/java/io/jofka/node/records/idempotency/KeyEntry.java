@@ -108,7 +108,7 @@ public record KeyEntry(
             out.putInt(result.partition()).putLong(result.baseOffset());
             out.putLong(result.lastOffset()).putLong(result.logAppendTimeMs());
         }
-        // earlier versions ignore what follows the results
+        // optional, so it follows the results
         out.putShort(epoch).put(name);
         if (!schemas.isEmpty()) {
             out.put(SEPARATOR).put(schemas.getBytes(StandardCharsets.US_ASCII));

@@ -32,9 +32,8 @@ public final class ProducerPool {
         this.timeoutMs = timeoutMs;
     }
 
-    /** @param mayReuse whether all nodes understand an epoch above 0 */
-    Lease acquire(boolean mayReuse) throws Unavailable, InterruptedException {
-        Lease used = mayReuse ? idle.poll() : null;
+    Lease acquire() throws Unavailable, InterruptedException {
+        Lease used = idle.poll();
         if (used != null) {
             return used;
         }

@@ -96,7 +96,7 @@ public record IdempotentProduce(
         }
     }
 
-    /** Earlier versions have a digest that covers less. It is stored while such nodes run, and recognized always. */
+    /** Keys that earlier versions have stored have a digest that covers less, which is recognized too. */
     private KeyedRequest begin(ProduceCall call, ByteBuffer body, IdempotencyKey key, long nowMs) {
         String query = call.request().query().rawValue();
         boolean isRaw = call.request().path().rawPath().endsWith("/records/raw");
@@ -111,13 +111,11 @@ public record IdempotentProduce(
                         .map(header -> "\n" + header.headerName().lowerCase() + header.allValues())
                         .sorted()
                         .collect(Collectors.joining());
-        boolean isUpgraded = idempotency.areAllNodesUpgraded();
         int partitions = call.target().partitions();
         String schemas = call.encoding().choices();
-        KeyedRequest begun =
-                idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs, schemas);
+        KeyedRequest begun = idempotency.begin(key, digest(call, content, body), partitions, nowMs, schemas);
         return begun instanceof KeyedRequest.Rejected rejected && rejected.fault() == Fault.KEY_REUSED
-                ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs, schemas)
+                ? idempotency.begin(key, digest(call, query, body), partitions, nowMs, schemas)
                 : begun;
     }
 

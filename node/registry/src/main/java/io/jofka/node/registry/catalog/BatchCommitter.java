@@ -5,8 +5,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.metadata.FeatureTable;
-import io.jofka.node.metadata.MetadataLevel;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
@@ -126,11 +124,6 @@ public final class BatchCommitter {
         if (machine.rows().isEmpty()) {
             return reads.awaitLatestState().table().revision() == revision ? replies : List.of();
         }
-        // a controller of an earlier version would accept the table without raising the level
-        MetadataLevel.upgradeBlocker(reads.images().current(), MetadataRecord.Feature.SCHEMAS_LEVEL)
-                .ifPresent(reason -> {
-                    throw RegistryError.notPermitted(reason);
-                });
         Outcome<Long> outcome = tables.change(FeatureTable.SCHEMAS, revision, machine.rows(), COMMIT_TIMEOUT_MS)
                 .join()
                 .outcomes()
@@ -140,7 +133,6 @@ public final class BatchCommitter {
         }
         return switch (rejected.fault()) {
             case PRECONDITION_FAILED -> List.of();
-            case FEATURE_OFF -> throw RegistryError.notPermitted(rejected.detail());
             case NOT_CONTROLLER, OVERLOADED -> throw RegistryError.unavailable(rejected.detail());
             default -> Collections.nCopies(replies.size(), RegistryMachine.reply(RegistryReply.Status.UNKNOWN));
         };

@@ -4,10 +4,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.ServedApi;
-import io.jofka.node.metadata.MetadataLevel;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType.ListenerType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -28,25 +25,6 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
  * versions of this API (KIP-511). A client that expected a different node is told to bootstrap again (KIP-1242).
  */
 final class ApiVersionsHandler {
-    /** Feature levels of Kafka 4.4, from which tools derive the capabilities of a cluster. They cannot be changed. */
-    private static final Map<String, Short> LEVELS =
-            Map.of("metadata.version", (short) 33, "group.version", (short) 1, "transaction.version", (short) 2);
-
-    /** The levels of the cluster's features by name. */
-    static Map<String, Short> levels(List<ServedApi<?>> apis, MetadataImages images) {
-        Map<String, Short> levels = new HashMap<>(LEVELS);
-        apis.stream()
-                .filter(api -> isAnnounced(api, images))
-                .flatMap(api -> api.feature().stream())
-                .forEach(feature -> levels.put(feature.name(), (short) feature.level()));
-        return levels;
-    }
-
-    private static boolean isAnnounced(ServedApi<?> api, MetadataImages images) {
-        return api.feature()
-                .flatMap(feature -> MetadataLevel.upgradeBlocker(images.current(), feature.metadataLevel()))
-                .isEmpty();
-    }
 
     private final List<ServedApi<?>> served;
     private final int nodeId;
@@ -83,29 +61,23 @@ final class ApiVersionsHandler {
 
     private SupportedFeatureKeyCollection supported() {
         SupportedFeatureKeyCollection features = new SupportedFeatureKeyCollection();
-        levels(served, images)
-                .forEach((name, level) -> features.add(new SupportedFeatureKey()
-                        .setName(name)
-                        .setMinVersion(level)
-                        .setMaxVersion(level)));
+        ProtocolApis.FEATURE_LEVELS.forEach((name, level) -> features.add(
+                new SupportedFeatureKey().setName(name).setMinVersion(level).setMaxVersion(level)));
         return features;
     }
 
     private FinalizedFeatureKeyCollection finalized() {
         FinalizedFeatureKeyCollection features = new FinalizedFeatureKeyCollection();
-        levels(served, images)
-                .forEach((name, level) -> features.add(new FinalizedFeatureKey()
-                        .setName(name)
-                        .setMinVersionLevel(level)
-                        .setMaxVersionLevel(level)));
+        ProtocolApis.FEATURE_LEVELS.forEach((name, level) -> features.add(new FinalizedFeatureKey()
+                .setName(name)
+                .setMinVersionLevel(level)
+                .setMaxVersionLevel(level)));
         return features;
     }
 
     private ApiVersionCollection keys() {
         ApiVersionCollection keys = new ApiVersionCollection(served.size() + 1);
-        Stream.concat(
-                        served.stream().filter(api -> isAnnounced(api, images)).map(ServedApi::key),
-                        Stream.of(ApiKeys.API_VERSIONS))
+        Stream.concat(served.stream().map(ServedApi::key), Stream.of(ApiKeys.API_VERSIONS))
                 .forEach(key -> keys.add(key.toApiVersionForApiResponse(false, ListenerType.BROKER)
                         .orElseThrow()));
         return keys;

@@ -18,6 +18,19 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The Kafka APIs of the platform itself: versions, logins, and finding a coordinator. */
 public final class ProtocolApis {
+    /** Feature levels of Kafka 4.4, from which tools derive the capabilities of a cluster. They cannot be changed. */
+    public static final Map<String, Short> FEATURE_LEVELS = Map.of(
+            "metadata.version",
+            (short) 33,
+            "group.version",
+            (short) 1,
+            "transaction.version",
+            (short) 2,
+            "streams.version",
+            (short) 1,
+            "share.version",
+            (short) 2);
+
     private ProtocolApis() {}
 
     /** Adds them to the APIs of the features. ApiVersions lists exactly the result. */
@@ -40,10 +53,5 @@ public final class ProtocolApis {
                 "announces exactly this table, and the features metadata.version, group.version,"
                         + " transaction.version, streams.version and share.version of Kafka 4.4"));
         return new ApiTable(apis);
-    }
-
-    /** The levels of the features of Kafka that are announced with these APIs, by name. */
-    public static Map<String, Short> levels(List<ServedApi<?>> apis, MetadataImages images) {
-        return ApiVersionsHandler.levels(apis, images);
     }
 }

@@ -90,7 +90,7 @@ public final class MarkerHolds {
             if (text.isEmpty()) {
                 throw new ProblemException(
                         Fault.COORDINATOR_NOT_AVAILABLE,
-                        "A transaction coordinator could not hold its commits for the backup. It is busy, waits for a partition, or runs an earlier version.");
+                        "A transaction coordinator could not hold its commits for the backup. It is busy, or waits for a partition.");
             }
             text.lines().skip(1).forEach(line -> groups.add(URLDecoder.decode(line, StandardCharsets.UTF_8)));
         }

@@ -12,7 +12,6 @@ import io.jofka.node.coordinator.PendingRequest;
 import io.jofka.node.coordinator.ShardCodec;
 import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardLog;
-import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
 import io.jofka.node.transactions.machine.TransactionAction.ObtainProducerIds;
@@ -135,12 +134,6 @@ record TransactionKind(
                         .execute(() -> obtain(count, log, result));
             }
         });
-    }
-
-    /** Earlier versions could not read the groups once they have transactions. */
-    @Override
-    public int metadataLevel() {
-        return MetadataLevel.TRANSACTIONS;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.jofka.node.transactions.rest;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Transaction;
 import io.jofka.api.model.TransactionEnd;
 import io.jofka.api.model.TransactionOffsets;
@@ -118,12 +117,6 @@ public final class TransactionResource {
         TransactionCursor cursor = TransactionCursor.ofBody(body.cursor(), id);
         boolean mayBeEmpty = cursor.sequences().isEmpty();
         Outcome<Owner> outcome = outcome(new End(id, producer(cursor), true, true, OptionalLong.empty(), mayBeEmpty));
-        if (mayBeEmpty
-                && outcome instanceof Outcome.Rejected<Owner> rejected
-                && rejected.fault() == Fault.INVALID_TXN_STATE) {
-            // a coordinator of an earlier version raises the epoch of an empty transaction only for an abort
-            outcome = outcome(new End(id, producer(cursor), false, true));
-        }
         return TransactionViews.ownerView(
                 ApiNames.of(TransactionState.PREPARE_COMMIT),
                 cursor(id, valueOrThrow(outcome).producer()));

@@ -94,7 +94,6 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
                 .isEmpty();
     }
 
-    /** A coordinator of an earlier version rejects the entry. */
     private void rememberTopics(MemberSession session) {
         String group = session.memberId().group();
         ClusterImage image = images.current();

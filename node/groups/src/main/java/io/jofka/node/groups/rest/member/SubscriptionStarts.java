@@ -123,7 +123,7 @@ record SubscriptionStarts(MemberCalls calls, MemberSession session) {
         return known;
     }
 
-    /** A coordinator of an earlier version rejects them; the next assignment tries again. */
+    /** If the coordinator rejects them, the next assignment tries again. */
     private void write(List<SubscriptionStart> starts) {
         if (!starts.isEmpty()) {
             var _ = calls.commit(
