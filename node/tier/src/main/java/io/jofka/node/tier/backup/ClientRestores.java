@@ -24,6 +24,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.OffsetGaps;
@@ -235,7 +236,7 @@ public record ClientRestores(BackupContext cluster) {
         }
         var metadata = cluster.platform().metadata();
         var _ = valueOrThrow(metadata.cluster()
-                .raiseLevel(MetadataRecord.Feature.TABLES_LEVEL, BackupContext.TIMEOUT_MS)
+                .raiseLevel(MetadataLevel.MINIMUM, BackupContext.TIMEOUT_MS)
                 .join()
                 .outcomes()
                 .getFirst());

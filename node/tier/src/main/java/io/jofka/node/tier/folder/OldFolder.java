@@ -7,6 +7,7 @@ import io.jofka.api.model.BackupContent;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
@@ -89,10 +90,8 @@ final class OldFolder {
 
     private Backup convert(Function<JsonNode, FeatureTable> registry) {
         JsonNode schemas = read("schemas.json");
-        int level = manifest.has("queues")
-                ? MetadataRecord.Feature.SCHEDULES_LEVEL
-                : schemas.isMissingNode() ? MetadataRecord.Feature.TABLES_LEVEL : MetadataRecord.Feature.SCHEMAS_LEVEL;
-        records.add(new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, level));
+
+        records.add(new MetadataRecord.Feature(MetadataRecord.Feature.METADATA, MetadataLevel.MINIMUM));
         if (details.path("nextProducerId").asLong() > 0) {
             records.add(new MetadataRecord.ProducerIdBlock(
                     -1, 0, details.path("nextProducerId").asLong()));

@@ -61,8 +61,7 @@ final class RestoreRun {
     }
 
     RestoreReport run() {
-        int level =
-                Math.max(MetadataRecord.Feature.TABLES_LEVEL, input.savedImage().metadataLevel());
+        int level = input.savedImage().metadataLevel();
         RestoreInput.requireAccepted(
                 "The metadata level",
                 cluster.platform().metadata().cluster().raiseLevel(level, BackupContext.TIMEOUT_MS));

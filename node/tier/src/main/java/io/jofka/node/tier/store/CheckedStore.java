@@ -9,8 +9,6 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.FeatureTable;
-import io.jofka.node.metadata.MetadataLevel;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.tier.store.ObjectStore.Content;
 import io.jofka.node.tier.store.ObjectStore.Entry;
@@ -239,11 +237,6 @@ public final class CheckedStore implements ObjectStore {
             FeatureTable table = image.table(identity.table());
             if (table.rows().containsKey(key)) {
                 return row(key).orElseThrow();
-            }
-            // an old controller would accept the row without raising the level
-            Optional<String> obstacle = MetadataLevel.upgradeBlocker(image, MetadataRecord.Feature.TIERING_LEVEL);
-            if (obstacle.isPresent()) {
-                throw new IOException(obstacle.get());
             }
             var response = tables.change(
                             identity.table(),

@@ -72,7 +72,6 @@ class TierDecisionsTest {
         assertThat(TierTables.log(cluster.image, partition), is(Optional.empty()));
         accepted(set(ON));
         assertThat(log().manifest(), is(RemoteLog.ManifestRef.NONE));
-        assertThat(cluster.image.metadataLevel(), is(10));
     }
 
     @Test
