@@ -295,10 +295,6 @@ final class SettingsTable {
             number("jofka.log.queue", 1_024, 1, 1_000_000, "Maximum number of commands queued for one partition."),
             duration("jofka.controller.election", "300ms", 50, DAY_MS, "Raft election timeout."),
             duration("jofka.controller.fetch", "1s", 50, DAY_MS, "Raft fetch timeout."),
-            flag(
-                    "jofka.controller.voters-may-change",
-                    false,
-                    "Has no effect: controllers can always be added and removed."),
             duration(
                     "jofka.controller.heartbeat",
                     "500ms",
