@@ -1791,7 +1791,6 @@ paths:
       summary: Let the cluster use the metadata formats of this version
       description: |
         Call this when all nodes have been upgraded and will not go back. Afterwards, nodes of earlier versions cannot join.
-        Operations that need a new format, such as creating the first user, include this step.
       parameters: [{$ref: '#/components/parameters/TimeoutMs'}]
       responses:
         '200': {description: The new level, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}, content: {application/json: {schema: {$ref: '#/components/schemas/MetadataLevel'}}}}
