@@ -123,8 +123,7 @@ class JobOutcomesTest {
                     public boolean hasMemory(long ownBytes, long addedBytes) {
                         return ownBytes < 10_000;
                     }
-                },
-                true);
+                });
         for (int offset = 0; offset < OFFSETS; offset++) {
             JobOutcome.Kind kind = offset % 2 == 0 ? JobOutcome.Kind.CANCELLED : JobOutcome.Kind.DONE;
             queue.outcomes.add(
@@ -161,8 +160,7 @@ class JobOutcomesTest {
                     public boolean hasSpareMemory() {
                         return false;
                     }
-                },
-                true);
+                });
         PartitionState partition = partition(queue);
         int holdMinutes = 800;
         partition.holdFinishedMs = holdMinutes * MINUTE_MS;
