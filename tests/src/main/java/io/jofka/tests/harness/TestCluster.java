@@ -94,12 +94,7 @@ public final class TestCluster implements AutoCloseable {
         return start(new TestCluster(name, size, false, more));
     }
 
-    /** Starts nodes of another build, and waits until all are ready. */
-    public static TestCluster start(String name, int size, Path jar) {
-        return start(name, size, UnaryOperator.identity(), jar);
-    }
-
-    /** The same, with extra options for each node. */
+    /** Starts nodes of another build, with extra options for each, and waits until all are ready. */
     public static TestCluster start(String name, int size, UnaryOperator<NodeOptions> more, Path jar) {
         TestCluster cluster = new TestCluster(name, size, false, more);
         cluster.ids().forEach(id -> cluster.builds.put(id, jar));

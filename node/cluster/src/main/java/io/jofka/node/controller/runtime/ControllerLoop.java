@@ -300,7 +300,7 @@ final class ControllerLoop implements MetadataLog.Listener {
         AppendBatch batch = new AppendBatch();
         while (!waiting.isEmpty() && batch.bytes() < BATCH_BYTES) {
             PendingCall<?> call = waiting.element();
-            if (!call.isAllowedAt(image.metadataLevel())) {
+            if (!call.isAllowedOn(image)) {
                 reject(List.of(waiting.remove()), "The controller is starting");
                 continue;
             }

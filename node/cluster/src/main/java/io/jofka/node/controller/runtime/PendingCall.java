@@ -72,11 +72,11 @@ final class PendingCall<A> {
 
     /**
      * Below the minimum level, a command could write records that the level does not allow, and older nodes may still take over
-     * again. So only a command that reaches that level is decided.
+     * again. So only a command that reaches that level is decided. A new cluster gets the level with its id.
      */
-    boolean isAllowedAt(int level) {
-        return level >= MetadataLevel.MINIMUM
-                || command instanceof MetadataCommand.NameCluster
+    boolean isAllowedOn(MetadataImage image) {
+        return image.metadataLevel() >= MetadataLevel.MINIMUM
+                || image.clusterId().isEmpty()
                 || (command instanceof MetadataCommand.RaiseMetadataLevel(int wanted)
                         && wanted >= MetadataLevel.MINIMUM);
     }
