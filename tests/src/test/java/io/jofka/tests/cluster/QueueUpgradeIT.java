@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
-import static org.hamcrest.Matchers.oneOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
@@ -140,10 +139,8 @@ class QueueUpgradeIT {
             }
             // the coordinators load the present format
             cluster.replace(1, NodeProcess.jar());
-            states.forEach((job, state) -> assertThat(
-                    job,
-                    send(api -> api.get(job)).path("state").asText(),
-                    is(state)));
+            states.forEach((job, state) ->
+                    assertThat(job, send(api -> api.get(job)).path("state").asText(), is(state)));
         }
     }
 
@@ -151,10 +148,10 @@ class QueueUpgradeIT {
         cluster.createTopic(queue, 1, 3, Map.of());
         var _ = send(api -> api.put("/queues/" + queue, "{\"topics\":[\"" + queue + "\"]}"));
         states.put(produce(queue, "{'delayMs':86400000}"), "delayed");
-            states.put(produce(queue, "{'key':'gone','delayMs':86400000}"), "cancelled");
-            var _ = post("/queues/" + queue + "/discard", "{'key':'gone'}");
-            var _ = send(api ->
-                    api.put("/queues/" + queue + "/schedules/tick", "{\"cron\":\"* * * * * *\",\"value\":\"tick\"}"));
+        states.put(produce(queue, "{'key':'gone','delayMs':86400000}"), "cancelled");
+        var _ = post("/queues/" + queue + "/discard", "{'key':'gone'}");
+        var _ = send(api ->
+                api.put("/queues/" + queue + "/schedules/tick", "{\"cron\":\"* * * * * *\",\"value\":\"tick\"}"));
     }
 
     /** Each second has one record, also after the first change in the present format. */

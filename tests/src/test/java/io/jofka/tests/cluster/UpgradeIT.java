@@ -1,15 +1,13 @@
 package io.jofka.tests.cluster;
 
-import static org.hamcrest.Matchers.matchesPattern;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.jofka.tests.harness.Background;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
@@ -23,13 +21,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster of {@linkplain EarlierBuild a release} is upgraded: node by node from version 0.1.0, and after a stop from an older one. */
 @Tag("cluster")
 @Tag("extended")
 class UpgradeIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
-private static final String STEPS = "from before 0.1.0, which cannot be upgraded node by node. Stop all nodes";
+    private static final String STEPS = "from before 0.1.0, which cannot be upgraded node by node. Stop all nodes";
 
     @ParameterizedTest
     @CsvSource({"1, true", "1, false", "12, true", "12, false"})
@@ -60,7 +60,8 @@ private static final String STEPS = "from before 0.1.0, which cannot be upgraded
 
     @Test
     void idempotencyKeysHoldAtEveryNodeOfAMixedCluster() {
-        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, NodeOptions::withLongSessions, EarlierBuild.jar(EarlierBuild.LAST))) {
+        try (TestCluster cluster = TestCluster.start(
+                "upgrade-keys", 3, NodeOptions::withLongSessions, EarlierBuild.jar(EarlierBuild.LAST))) {
             cluster.createTopic("upgraded", 1, 3, Map.of());
             List<String> keys = new ArrayList<>();
             sendEverywhere(cluster, keys);
@@ -80,7 +81,9 @@ private static final String STEPS = "from before 0.1.0, which cannot be upgraded
             sendEverywhere(cluster, keys);
 
             cluster.node(1).stop();
-            assertThat(NodeProcess.startRefused(cluster.options(1), DEADLINE), containsString("The nodes [2, 3] run a version of Jofka " + STEPS));
+            assertThat(
+                    NodeProcess.startRefused(cluster.options(1), DEADLINE),
+                    containsString("The nodes [2, 3] run a version of Jofka " + STEPS));
             cluster.start(1);
             cluster.awaitInSync("upgraded", 3);
             assertThat(level(cluster, 1), is(1));
@@ -89,7 +92,9 @@ private static final String STEPS = "from before 0.1.0, which cannot be upgraded
             stopAll(cluster);
             cluster.others(3).forEach(id -> cluster.install(id, NodeProcess.jar()));
             Background.forEach(cluster.others(3), cluster::start);
-            assertThat(NodeProcess.startRefused(cluster.options(3), older, DEADLINE), matchesPattern("(?s).*level 12, which [^\\n]* does not support: upgrade it.*"));
+            assertThat(
+                    NodeProcess.startRefused(cluster.options(3), older, DEADLINE),
+                    matchesPattern("(?s).*level 12, which [^\\n]* does not support: upgrade it.*"));
             cluster.install(3, NodeProcess.jar());
             cluster.start(3);
             cluster.awaitInSync("upgraded", 3);
@@ -102,14 +107,20 @@ private static final String STEPS = "from before 0.1.0, which cannot be upgraded
     void theOnlyControllerDoesNotStopAnOlderBroker() {
         Path older = EarlierBuild.jar(EarlierBuild.BEFORE_LAST);
         String peers = "server.cluster.peers";
-        try (TestCluster cluster = TestCluster.start("upgrade-controller", 2,
-                options -> options.withLongSessions().withProperty(peers, options.properties().get(peers).replaceAll(",.*", "")), older)) {
+        try (TestCluster cluster = TestCluster.start(
+                "upgrade-controller",
+                2,
+                options -> options.withLongSessions()
+                        .withProperty(peers, options.properties().get(peers).replaceAll(",.*", "")),
+                older)) {
             cluster.createTopic("upgraded", 1, 2, Map.of());
             List<String> keys = new ArrayList<>();
             sendEverywhere(cluster, keys);
 
             cluster.node(1).stop();
-            assertThat(NodeProcess.startRefused(cluster.options(1), DEADLINE), containsString("The nodes [2] run a version of Jofka " + STEPS));
+            assertThat(
+                    NodeProcess.startRefused(cluster.options(1), DEADLINE),
+                    containsString("The nodes [2] run a version of Jofka " + STEPS));
             assertThat(cluster.runs(2), is(true));
             // a build without a journal can open only a directory that was closed
             assertThat(Files.exists(cluster.options(1).data().resolve("log/journal.0")), is(false));
@@ -126,7 +137,9 @@ private static final String STEPS = "from before 0.1.0, which cannot be upgraded
     }
 
     static void stopAll(TestCluster cluster) {
-        Background.forEach(cluster.ids().stream().filter(cluster::runs).toList(), id -> cluster.node(id).stop());
+        Background.forEach(
+                cluster.ids().stream().filter(cluster::runs).toList(),
+                id -> cluster.node(id).stop());
     }
 
     private static int level(TestCluster cluster, int node) {

@@ -105,7 +105,8 @@ public final class GroupApis {
                         StreamsGroupHeartbeatRequestData::new,
                         new StreamsGroupHeartbeatHandler(
                                 groups,
-                                platform.images(), new InternalTopicCreation(platform.metadata().topics()))::handle,
+                                platform.images(),
+                                new InternalTopicCreation(platform.metadata().topics()))::handle,
                         "no regular expressions for source topics"));
     }
 

@@ -1,9 +1,9 @@
 package io.jofka.node.groups.kafka;
 
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupRecord.StreamsClient;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
@@ -187,8 +187,7 @@ record StreamsGroupHeartbeatHandler(GroupService service, MetadataImages images,
     private List<StreamsGroupHeartbeatResponseData.TopicPartition> topics(PartitionSet partitions) {
         Map<String, StreamsGroupHeartbeatResponseData.TopicPartition> topics = new TreeMap<>();
         for (TopicPartition partition : partitions) {
-            images
-                    .current()
+            images.current()
                     .topic(partition.topicId())
                     .ifPresent(topic -> topics.computeIfAbsent(
                                     topic.name(),

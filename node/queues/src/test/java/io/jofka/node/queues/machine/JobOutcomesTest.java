@@ -117,13 +117,12 @@ class JobOutcomesTest {
 
     @Test
     void withoutMemoryTheOldestAreForgottenAndAReplayOfThemIsRejected() {
-        QueueState queue = pausedQueue(
-                new QueueHistory(1) {
-                    @Override
-                    public boolean hasMemory(long ownBytes, long addedBytes) {
-                        return ownBytes < 10_000;
-                    }
-                });
+        QueueState queue = pausedQueue(new QueueHistory(1) {
+            @Override
+            public boolean hasMemory(long ownBytes, long addedBytes) {
+                return ownBytes < 10_000;
+            }
+        });
         for (int offset = 0; offset < OFFSETS; offset++) {
             JobOutcome.Kind kind = offset % 2 == 0 ? JobOutcome.Kind.CANCELLED : JobOutcome.Kind.DONE;
             queue.outcomes.add(
@@ -154,13 +153,12 @@ class JobOutcomesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void withoutMemoryForTheirMinutesRecordsAreHeldLongEnoughAndNotForEver(long seed) {
-        QueueState queue = pausedQueue(
-                new QueueHistory(1) {
-                    @Override
-                    public boolean hasSpareMemory() {
-                        return false;
-                    }
-                });
+        QueueState queue = pausedQueue(new QueueHistory(1) {
+            @Override
+            public boolean hasSpareMemory() {
+                return false;
+            }
+        });
         PartitionState partition = partition(queue);
         int holdMinutes = 800;
         partition.holdFinishedMs = holdMinutes * MINUTE_MS;
