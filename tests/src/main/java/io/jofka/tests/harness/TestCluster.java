@@ -94,12 +94,7 @@ public final class TestCluster implements AutoCloseable {
         return start(new TestCluster(name, size, false, more));
     }
 
-    /** Starts nodes of another build, and waits until all are ready. */
-    public static TestCluster start(String name, int size, Path jar) {
-        return start(name, size, UnaryOperator.identity(), jar);
-    }
-
-    /** The same, with extra options for each node. */
+    /** Starts nodes of another build, with extra options for each, and waits until all are ready. */
     public static TestCluster start(String name, int size, UnaryOperator<NodeOptions> more, Path jar) {
         TestCluster cluster = new TestCluster(name, size, false, more);
         cluster.ids().forEach(id -> cluster.builds.put(id, jar));
@@ -222,8 +217,13 @@ public final class TestCluster implements AutoCloseable {
     /** Stops a node and starts it with another build. */
     public void replace(int id, Path jar) {
         node(id).stop();
-        builds.put(id, jar);
+        install(id, jar);
         start(id);
+    }
+
+    /** Sets the build for the next start of a node. */
+    public void install(int id, Path jar) {
+        builds.put(id, jar);
     }
 
     public TestNode node(int id) {
