@@ -565,6 +565,7 @@ paths:
       tags: [Topics]
       summary: Decode stored keys and values to plain JSON
       description: For clients that fetch record batches. Decodes what `format=auto` decodes.
+      parameters: [{$ref: '#/components/parameters/ReaderVersion'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DecodeRequest'}}}}
       responses:
         '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}

@@ -1,5 +1,6 @@
 package io.jofka.node.records.convert;
 
+import io.jofka.node.rest.data.schema.VersionPin;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
@@ -73,12 +74,16 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
 
     public void decode(ServerRequest request, ServerResponse response, String topic) {
         RecordDecoder decoder = context.schemas().decoder(RecordWriter.mayDescribe());
+        VersionPin version = Parameters.of(request)
+                .text("readerVersion")
+                .map(text -> VersionPin.ofParameter("readerVersion", text))
+                .orElse(VersionPin.AUTO);
         JsonOut plain = new JsonOut(1 << 10);
         serve(request, response, topic, List.of("keyBase64", "valueBase64", "headers"), (item, part, fields, out) -> {
             LogRecord record = new LogRecord(
                     0, -1, item.members().get("keyBase64"), item.members().get("valueBase64"), item.headers());
             plain.length(0);
-            JsonView view = new JsonView(null, JsonView.Longs.USUAL, fields);
+            JsonView view = new JsonView(null, JsonView.Longs.USUAL, fields).as(version);
             if (decoder.decode(topic, part, record, false, view, plain) != RecordDecoder.NO_SCHEMA) {
                 out.string(part.text() + "Json").raw(':');
                 if (!out.tryString(plain.array(), 0, plain.length())) {
