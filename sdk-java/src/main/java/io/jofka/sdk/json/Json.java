@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the JSON of the REST contract. Thread-safe. */
 public final class Json {
-    private static final JsonTreeReader.Options OPTIONS = new JsonTreeReader.Options(512, false, Json::number);
+    static final int MAX_DEPTH = 512;
+    private static final JsonTreeReader.Options OPTIONS = new JsonTreeReader.Options(MAX_DEPTH, false, Json::number);
 
     private Json() {}
 
@@ -29,18 +30,19 @@ public final class Json {
     private static Number number(String text) {
         try {
             return text.indexOf('.') < 0 ? (Number) Long.valueOf(text) : (Number) Double.valueOf(text);
-        } catch (NumberFormatException noLong) {
+        } catch (NumberFormatException _) {
             return Double.valueOf(text);
         }
     }
 
     /**
-     * Reads a record of the contract. Unknown members are ignored.
+     * Reads a record of the contract. Unknown members are ignored; missing ones are null, 0 or false.
      *
      * @throws io.jofka.sdk.error.DataException if the text does not match the record
      */
     public static <T extends Record> T read(byte[] utf8, Class<T> type) {
-        return Records.of(type, value(new String(utf8, StandardCharsets.UTF_8)));
+        return Binding.read(
+                new String(utf8, StandardCharsets.UTF_8), type, json -> Binding.JACKSON.beanFrom(type, json));
     }
 
     /**
@@ -68,7 +70,7 @@ public final class Json {
 
     /** Like {@link #read}, for an array of records. */
     public static <T extends Record> List<T> readAll(String text, Class<T> type) {
-        return items(text).stream().map(item -> Records.of(type, item)).toList();
+        return Binding.read(text, type, json -> Binding.JACKSON.listOfFrom(type, json));
     }
 
     /** @throws DataException if the text is not a JSON array */
@@ -80,7 +82,7 @@ public final class Json {
     }
 
     public static String text(@Nullable Object value) {
-        return JsonWriter.write(value);
+        return Binding.JACKSON.asString(value);
     }
 
     /** Reads the members of an object; empty if the text is something else. */
@@ -96,6 +98,6 @@ public final class Json {
 
     /** Writes records, maps, lists and plain values as UTF-8. */
     public static byte[] write(@Nullable Object value) {
-        return JsonWriter.write(value).getBytes(StandardCharsets.UTF_8);
+        return text(value).getBytes(StandardCharsets.UTF_8);
     }
 }

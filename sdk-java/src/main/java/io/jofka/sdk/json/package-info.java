@@ -1,4 +1,4 @@
-/** A small JSON reader and writer for the REST contract, so that the SDK needs no JSON library. */
+/** Reads and writes the JSON of the REST contract: records with Jackson jr, and trees and raw values with the scanner of the nodes. */
 @NullMarked
 package io.jofka.sdk.json;
 

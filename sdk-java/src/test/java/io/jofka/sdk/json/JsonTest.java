@@ -7,20 +7,33 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.Membership;
+import io.jofka.api.model.RecordResult;
 import io.jofka.api.model.TopicPartitions;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
 import io.jofka.sdk.error.DataException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JsonTest {
+public class JsonTest {
+    public record Sample(
+            List<Integer> isr,
+            UUID id,
+            Instant at,
+            long bytes,
+            @Nullable Object value,
+            Map<String, @Nullable Object> details) {}
+
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
@@ -40,6 +53,46 @@ class JsonTest {
     void offsetsKeepAllTheirDigits() {
         FetchPosition position = new FetchPosition("t", 1, Long.MAX_VALUE - 1, null);
         assertThat(Json.read(Json.write(position), FetchPosition.class), equalTo(position));
+    }
+
+    @Test
+    void everyTypeOfTheContractIsWrittenAsItWasRead() {
+        String text =
+                "{'isr':[1],'id':'6f2f3d0e-8f0b-4c8e-9c39-0d7b3c1b2a11','at':'2026-01-31T00:30:00.250Z','bytes':-2,"
+                        + "'value':[1,0.5,null,'/\uD83D\uDE00'],'details':{'b':7,'a':null}}";
+        Sample read = Json.read(utf8(text.replace('\'', '"')), Sample.class);
+        assertThat(read.details().get("b"), equalTo(7L));
+        assertThat(Json.text(read), is(text.replace('\'', '"')));
+        assertThat(
+                Json.read(utf8("{\"bytes\":null,\"at\":null,\"id\":null}"), Sample.class)
+                        .bytes(),
+                is(0L));
+    }
+
+    @Test
+    void aProblemInsideAResponseIsRead() {
+        List<RecordResult> results =
+                Json.readAll("[{\"problem\":{\"status\":503}},{\"offset\":1}]", RecordResult.class);
+        assertThat(Objects.requireNonNull(results.getFirst().problem()).status(), is(503));
+        assertThat(results.getLast().offset(), is(1L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "[]",
+                "7",
+                "{} {}",
+                "{'bytes':'many'}",
+                "{'at':'noon'}",
+                "{'id':'x'}",
+                "{'isr':['a']}",
+                "{'isr':1}"
+            })
+    void aResponseOfAnotherFormIsRejected(String text) {
+        assertThrows(DataException.class, () -> Json.read(utf8(text.replace('\'', '"')), Sample.class));
     }
 
     @Test
