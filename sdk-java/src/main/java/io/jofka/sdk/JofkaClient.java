@@ -8,6 +8,8 @@ import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client for a Jofka cluster. One client is enough for an application: it is thread-safe, reuses connections, and
@@ -135,6 +137,20 @@ public final class JofkaClient implements AutoCloseable {
     /** Looks up the schemas of a topic, to write and read its records as plain JSON. */
     public TypedTopic typed(String topic) {
         return new TypedTopic(nodes, config.timeout(), topic, admin().schemas().ofTopic(topic));
+    }
+
+    /**
+     * Returns stored records in their order, with the bytes that {@link Serde#text} would read. Pass many at a time: those that name
+     * a schema share requests.
+     *
+     * @param readerVersion the version whose field names and defaults the values get: a number or {@code latest}; null for their own
+     * @param onError gets each record that keeps its stored bytes because they do not decode, and the reason
+     */
+    public List<ConsumerRecord<byte[], byte[]>> decode(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            @Nullable String readerVersion,
+            BiConsumer<ConsumerRecord<byte[], byte[]>, String> onError) {
+        return RecordReader.decode(context.schemas(), records, readerVersion, onError);
     }
 
     /**

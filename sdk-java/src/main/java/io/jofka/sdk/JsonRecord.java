@@ -1,9 +1,6 @@
 package io.jofka.sdk;
 
-import io.jofka.api.batch.LogRecord;
-import io.jofka.api.batch.RecordHeader;
 import io.jofka.sdk.consume.FetchedRecord;
-import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.json.Json;
 import java.nio.ByteBuffer;
@@ -36,7 +33,7 @@ final class JsonRecord {
                 headers);
     }
 
-    static boolean isDecoded(Map<String, String> members, String part) {
+    private static boolean isDecoded(Map<String, String> members, String part) {
         return members.containsKey(part + "SchemaId") && !members.containsKey(part + "Base64");
     }
 
@@ -70,20 +67,14 @@ final class JsonRecord {
 
     /** Reads a record of {@code format=base64}. */
     static FetchedRecord stored(String topic, Map<String, @Nullable Object> members) {
-        return new FetchedRecord(
-                new PartitionName(topic, (int) number(members, "partition")),
-                new LogRecord(
-                        number(members, "offset"),
-                        number(members, "timestampMs"),
-                        buffer(base64(members, "keyBase64")),
-                        buffer(base64(members, "valueBase64")),
-                        headers(members.get("headers")).stream()
-                                .map(header -> new RecordHeader(header.name(), buffer(header.value())))
-                                .toList()));
-    }
-
-    private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {
-        return bytes == null ? null : ByteBuffer.wrap(bytes);
+        return RecordReader.fetched(new ConsumerRecord<>(
+                topic,
+                (int) number(members, "partition"),
+                number(members, "offset"),
+                number(members, "timestampMs"),
+                base64(members, "keyBase64"),
+                base64(members, "valueBase64"),
+                headers(members.get("headers"))));
     }
 
     private static List<Header> headers(@Nullable Object parsed) {

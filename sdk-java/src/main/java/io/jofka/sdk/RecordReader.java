@@ -4,13 +4,14 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.model.ConvertedRecord;
 import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.json.Json;
-import io.jofka.sdk.mapping.Calls;
+import io.jofka.sdk.mapping.UnmappableClass;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Turns stored records into those of the application: runs the interceptors, has schemas decoded, and deserializes. Thread-safe. */
@@ -33,6 +35,58 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
 
     /** A record after the interceptors. */
     private record Parts(@Nullable ByteBuffer key, @Nullable ByteBuffer value, List<Header> headers) {}
+
+    /** The bytes of plain JSON, with the names of a version, or else of the record's own. */
+    private record PlainBytes(@Nullable String readerVersion) implements Serde<byte[]> {
+        @Override
+        public Form form() {
+            return Form.TEXT;
+        }
+
+        @Override
+        public byte[] toBytes(byte[] value) {
+            return value;
+        }
+
+        @Override
+        public byte[] fromBytes(ByteBuffer bytes) {
+            return Serde.bytes().fromBytes(bytes);
+        }
+    }
+
+    /** See {@link JofkaClient#decode}. */
+    static List<ConsumerRecord<byte[], byte[]>> decode(
+            SchemaConversions schemas,
+            List<ConsumerRecord<byte[], byte[]>> stored,
+            @Nullable String readerVersion,
+            BiConsumer<ConsumerRecord<byte[], byte[]>, String> onError) {
+        Serde<byte[]> serde = new PlainBytes(readerVersion);
+        var batch = new RecordReader<>(schemas, List.of(), serde, serde)
+                .batch(stored.stream().map(RecordReader::fetched).toList());
+        List<ConsumerRecord<byte[], byte[]>> plain = new ArrayList<>(stored);
+        for (int i = 0; i < plain.size(); i++) {
+            try {
+                plain.set(i, batch.read(i));
+            } catch (DataException e) {
+                onError.accept(
+                        plain.get(i), e.unreadableRecord().orElseThrow(() -> e).reason());
+            }
+        }
+        return plain;
+    }
+
+    static FetchedRecord fetched(ConsumerRecord<byte[], byte[]> record) {
+        return new FetchedRecord(
+                new PartitionName(record.topic(), record.partition()),
+                new LogRecord(
+                        record.offset(),
+                        record.timestampMs(),
+                        buffer(record.key()),
+                        buffer(record.value()),
+                        record.headers().stream()
+                                .map(header -> new RecordHeader(header.name(), buffer(header.value())))
+                                .toList()));
+    }
 
     Batch batch(List<FetchedRecord> records) {
         return new Batch(records);
@@ -93,7 +147,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
             }
             Map<String, Object> body = SchemaConversions.body(request, keys, values, false);
             List<ConvertedRecord> results =
-                    schemas.decode(topic, body, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
+                    schemas.decode(topic, body, values instanceof PlainBytes(String version) ? version : null);
             for (int i = 0; i < Math.min(results.size(), indexes.size()); i++) {
                 decoded.put(indexes.get(i), results.get(i));
             }
@@ -102,8 +156,8 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         /** Null if an interceptor fails, which it does again when the record is read. */
         private @Nullable Parts peek(int index) {
             try {
-                return ahead.computeIfAbsent(index, same -> runInterceptors(records.get(index)));
-            } catch (RuntimeException later) {
+                return ahead.computeIfAbsent(index, _ -> runInterceptors(records.get(index)));
+            } catch (RuntimeException _) {
                 return null;
             }
         }
@@ -252,7 +306,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
     private static void throwIfRecordIsNotAtFault(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
-            if (cause instanceof Calls.UnmappableClass) {
+            if (cause instanceof UnmappableClass) {
                 throw new DataException("The serde cannot map its class: " + cause.getMessage(), cause);
             }
             boolean isUnknown = cause instanceof ProblemException problem

@@ -1,6 +1,5 @@
 package io.jofka.sdk;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ConvertedRecord;
 import io.jofka.api.model.ConvertedRecords;
 import io.jofka.api.model.TopicSchemas;
@@ -8,7 +7,6 @@ import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
-import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
@@ -21,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Has the nodes convert between plain JSON and the bytes of typed topics. Thread-safe; blocks. */
 final class SchemaConversions {
@@ -65,7 +64,7 @@ final class SchemaConversions {
     private void refresh(String topic) {
         try {
             lookUp(topic);
-        } catch (JofkaException | IllegalStateException e) {
+        } catch (JofkaException | IllegalStateException _) {
             // the answer expires, and the next record waits for another
             topics.remove(topic);
         } finally {
@@ -79,7 +78,7 @@ final class SchemaConversions {
         return (known != null && known.isTyped()) || (!isKnownAsPlain(topic) && lookUp(topic));
     }
 
-    /** False also if the topic was deleted meanwhile, or the node is older than schemas. */
+    /** False also if the topic was deleted meanwhile. */
     boolean isTypedForReader(String topic) {
         try {
             return isTyped(topic);
@@ -125,17 +124,10 @@ final class SchemaConversions {
         return isTyped(topic) ? results(nodes.call(request(topic, "encode", body))) : UNCHANGED;
     }
 
-    /** Like {@link #encode}. A node that is older than this operation leaves the records as they are, if that will do. */
-    List<ConvertedRecord> decode(String topic, Map<String, Object> body, boolean isRequired) {
-        HttpResponse response = nodes.call(
-                request(topic, "decode", body), problem -> problem.code().equals(Fault.NOT_FOUND.name()));
-        if (response.isOk()) {
-            return results(response);
-        }
-        if (isRequired) {
-            throw new UnreachableException("The node is too old to decode the records of topic '" + topic + "'.", null);
-        }
-        return UNCHANGED;
+    /** Like {@link #encode}. */
+    List<ConvertedRecord> decode(String topic, Map<String, Object> body, @Nullable String readerVersion) {
+        String query = readerVersion == null ? "" : "?readerVersion=" + HttpRequest.encoded(readerVersion);
+        return results(nodes.call(request(topic, "decode" + query, body)));
     }
 
     private static HttpRequest request(String topic, String operation, Map<String, Object> body) {
@@ -160,7 +152,7 @@ final class SchemaConversions {
         if (!(Json.members(nodes.call(HttpRequest.get("/schemas/guids/" + guid)).body())
                         .get("id")
                 instanceof Long id)) {
-            throw new DataException("The node does not tell the id of schema " + guid + ". Upgrade it.", null);
+            throw new DataException("The node does not tell the id of schema " + guid + ".", null);
         }
         if (ids.size() >= MAX_GUIDS) {
             ids.clear();

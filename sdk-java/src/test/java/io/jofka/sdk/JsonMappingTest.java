@@ -16,7 +16,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.jofka.sdk.mapping.Calls;
+import io.jofka.sdk.mapping.JsonbModel.Probe;
+import io.jofka.sdk.mapping.UnmappableClass;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +61,7 @@ public class JsonMappingTest {
 
     record Hidden(@JsonbProperty("order_id") long id) {}
 
-    /** Loads {@link Order} as an application would that lacks some libraries. */
+    /** Loads the SDK and {@link Program} as an application would that lacks some libraries. */
     private static final class Application extends ClassLoader {
         private final List<String> hidden;
 
@@ -72,16 +74,31 @@ public class JsonMappingTest {
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
             if (hidden.stream().anyMatch(name::startsWith)) {
                 throw new ClassNotFoundException(name);
+            } else if (!name.startsWith("io.jofka.sdk.") || findLoadedClass(name) != null) {
+                return super.loadClass(name, resolve);
             }
-            return super.loadClass(name, resolve);
-        }
-
-        Class<?> order() throws IOException {
-            String name = Order.class.getName();
             try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
                 byte[] bytes = Objects.requireNonNull(in).readAllBytes();
                 return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
             }
+        }
+
+        @SuppressWarnings("unchecked")
+        UnaryOperator<String> program() throws ReflectiveOperationException {
+            return (UnaryOperator<String>)
+                    loadClass(Program.class.getName()).getConstructor().newInstance();
+        }
+    }
+
+    /** Reads and writes an order. */
+    public static final class Program implements UnaryOperator<String> {
+        @Override
+        public String apply(String json) {
+            Serde<Order> serde = Serde.json(Order.class);
+            return new String(
+                    serde.toBytes(serde.fromBytes(StandardCharsets.UTF_8.encode(json))), StandardCharsets.UTF_8);
         }
     }
 
@@ -91,11 +108,17 @@ public class JsonMappingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tools.jackson com.fasterxml", "jakarta.json tools.jackson", "jakarta.json"})
-    void everyLibraryKeepsAllDigitsNullsAndBytesAndIgnoresUnknownMembers(String absent) throws IOException {
-        Serde<?> serde = Serde.json(new Application(absent.split(" ", -1)).order());
+    @ValueSource(
+            strings = {
+                "tools.jackson.databind com.fasterxml",
+                "jakarta.json tools.jackson.databind",
+                "jakarta.json com.fasterxml.jackson.databind"
+            })
+    void everyLibraryKeepsAllDigitsNullsAndBytesAndIgnoresUnknownMembers(String absent)
+            throws ReflectiveOperationException {
+        UnaryOperator<String> program = new Application(absent.split(" ", -1)).program();
         assertThat(
-                readAndWrite(serde, JSON),
+                program.apply(JSON),
                 allOf(
                         containsString("\"id\":1712238412889623555"),
                         containsString("\"item\":\"Müsli\""),
@@ -105,7 +128,7 @@ public class JsonMappingTest {
                         containsString("\"note\":null"),
                         containsString("\"picture\":\"/+8=\"")));
         for (String wrong : List.of("{\"id\":\"one\"}", "{\"id\":", "text", "{\"at\":1772359200000}")) {
-            assertThrows(RuntimeException.class, () -> readAndWrite(serde, wrong), wrong);
+            assertThrows(RuntimeException.class, () -> program.apply(wrong), wrong);
         }
     }
 
@@ -117,17 +140,18 @@ public class JsonMappingTest {
         String valid = "{\"id\":1,\"day\":\"MONDAY\"}";
         assertThat(readAndWrite(mapping.strict(true), valid), is(valid));
         assertThat(readAndWrite(mapping.strict(false), valid.replace("}", ",\"more\":1}")), is(valid));
-        assertThrows(Calls.UnmappableClass.class, () -> readAndWrite(mapping.strict(true), "{\"id\":1,\"more\":1}"));
+        assertThrows(UnmappableClass.class, () -> readAndWrite(mapping.strict(true), "{\"id\":1,\"more\":1}"));
         for (String guess : List.of("{\"id\":null}", "{\"id\":1,\"day\":2}", "{\"id\":5000000000}")) {
             assertThrows(RuntimeException.class, () -> readAndWrite(mapping.strict(false), guess), guess);
         }
     }
 
     @Test
-    void anApplicationWithoutALibraryIsToldWhichToAdd() throws IOException {
-        Class<?> order = new Application("jakarta.json", "tools.jackson", "com.fasterxml").order();
+    void anApplicationWithoutALibraryIsToldWhichToAdd() throws ReflectiveOperationException {
+        UnaryOperator<String> program =
+                new Application("jakarta.json", "tools.jackson.databind", "com.fasterxml").program();
         assertThat(
-                assertThrows(IllegalStateException.class, () -> Serde.json(order))
+                assertThrows(IllegalStateException.class, () -> program.apply(JSON))
                         .getMessage(),
                 containsString("jackson-databind"));
     }
@@ -148,8 +172,7 @@ public class JsonMappingTest {
                 assertThrows(IllegalArgumentException.class, () -> Serde.json(Hidden.class))
                         .getMessage(),
                 containsString("public"));
-        assertThrows(
-                Calls.UnmappableClass.class, () -> readAndWrite(Serde.json(new ObjectMapper(), Order.class), JSON));
+        assertThrows(UnmappableClass.class, () -> readAndWrite(Serde.json(new ObjectMapper(), Order.class), JSON));
     }
 
     @Test
@@ -170,7 +193,7 @@ public class JsonMappingTest {
     @ParameterizedTest
     @ValueSource(strings = {"5000000000", "2.5", "1e30"})
     void jsonbTruncatesNoNumber(String number) {
-        Serde<JsonMapping.Probe> serde = typed(Serde.json(JsonbBuilder.create(), JsonMapping.Probe.class));
+        Serde<Probe> serde = typed(Serde.json(JsonbBuilder.create(), Probe.class));
         var failure = assertThrows(
                 IllegalArgumentException.class, () -> readAndWrite(serde, "{\"twoWords\":" + number + "}"));
         assertThat(failure.getMessage(), containsString("'twoWords' cannot hold"));
@@ -219,7 +242,9 @@ public class JsonMappingTest {
     @Test
     void anAbsentPrimitiveIsReadIfTheClassSaysWhatItMeans() {
         assertThat(readAndWrite(Serde.json(WithDefaults.class), "{}"), is(json("{'retries':3}")));
-        assertThat(readAndWrite(typed(JsonSerde.of(JsonbBuilder.create(), Renamed.class)), "{}"), is(json("{'id':0}")));
+        Serde<Renamed> jsonb = JsonSerde.of(JsonbBuilder.create(), Renamed.class);
+        assertThat(readAndWrite(jsonb, "{}"), is(json("{'id':0}")));
+        assertThrows(IllegalArgumentException.class, () -> readAndWrite(typed(jsonb), "{}"));
     }
 
     /** As it reads what a node has decoded. */

@@ -10,10 +10,12 @@ import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.ProblemException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,9 +86,10 @@ final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
+    private final Set<String> undecodableTopics = new HashSet<>();
+
     @Override
     public Integer call() {
-
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
         Usage.rejectIf(
                 !group.isEmpty() && partitions != null,
@@ -96,7 +99,7 @@ final class ConsumeCommand implements Callable<Integer> {
                 .autoCommit(false)
                 .from(start.atEnd() ? ConsumerConfig.From.LATEST : ConsumerConfig.From.EARLIEST)
                 .maxRecords((int) Math.min(most, 500));
-        try (RecordOutput out = output.open(main, false, readerVersion, new PlainRecords(main, readerVersion)::of);
+        try (RecordOutput out = output.open(main, false, readerVersion, this::decode);
                 Consumer<byte[], byte[]> consumer = main.client().consumer(settings, Serde.bytes(), Serde.bytes())) {
             main.interruption().onRequest(consumer::wakeUp);
             StartPosition reading = new StartPosition(consumer, main);
@@ -113,6 +116,15 @@ final class ConsumeCommand implements Callable<Integer> {
             print(consumer, reading, out);
         }
         return ExitCode.DONE.number();
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> decode(List<ConsumerRecord<byte[], byte[]>> records) {
+        return main.client().decode(records, readerVersion.orElse(null), (record, reason) -> {
+            if (undecodableTopics.add(record.topic())) {
+                main.note("some records cannot be decoded and are printed as they are stored; the first is offset "
+                        + record.offset() + " of " + record.topicPartition() + ": " + reason);
+            }
+        });
     }
 
     /** A member waits for topics that do not exist, and ignores {@code --from} where its group has an offset. */

@@ -3,6 +3,7 @@ package io.jofka.cli;
 import io.jofka.api.model.FailureReason;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Job;
+import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.error.JofkaException;
 import java.io.File;
 import java.io.IOException;
@@ -39,16 +40,16 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
 
     private final Interruption interruption;
     private final List<String> command;
-    private final @Nullable PlainRecords plain;
+    private final @Nullable JofkaClient decoder;
     private volatile @Nullable IOException startFailure;
     private volatile @Nullable JofkaException readFailure;
 
     /**
-     * @param plain null to pass on the stored bytes
+     * @param decoder null to pass on the stored bytes
      * @throws IllegalArgumentException if there is no such program; otherwise every record would fail
      */
-    ProgramHandler(List<String> command, Interruption interruption, @Nullable PlainRecords plain) {
-        this.plain = plain;
+    ProgramHandler(List<String> command, Interruption interruption, @Nullable JofkaClient decoder) {
+        this.decoder = decoder;
         this.interruption = interruption;
         String name = command.getFirst();
         Stream<Path> places = name.contains("/") || name.contains(File.separator)
@@ -69,9 +70,9 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
         }
         try {
             List<String> errors = new ArrayList<>();
-            ConsumerRecord<byte[], byte[]> record = plain == null
+            ConsumerRecord<byte[], byte[]> record = decoder == null
                     ? job.record()
-                    : plain.of(List.of(job.record()), (stored, reason) -> errors.add(reason))
+                    : decoder.decode(List.of(job.record()), null, (_, reason) -> errors.add(reason))
                             .getFirst();
             if (errors.isEmpty()) {
                 run(job, record);

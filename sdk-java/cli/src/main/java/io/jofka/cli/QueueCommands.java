@@ -447,8 +447,7 @@ final class QueueCommands {
                     boolean isRaw)
             throws IOException, InterruptedException {
         main.interruption().extendGracePeriod(maxJobTime);
-        ProgramHandler handler = new ProgramHandler(
-                program, main.interruption(), isRaw ? null : new PlainRecords(main, Optional.empty()));
+        ProgramHandler handler = new ProgramHandler(program, main.interruption(), isRaw ? null : main.client());
         queues().get(queue);
         try (Worker worker = main.client()
                 .worker(queue, Serde.bytes(), Serde.bytes())

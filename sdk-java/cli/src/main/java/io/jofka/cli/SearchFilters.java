@@ -20,7 +20,7 @@ final class SearchFilters {
     private Optional<String> key = Optional.empty();
 
     @Option(
-            names = {"--contains", "--value-contains"},
+            names = "--contains",
             paramLabel = "TEXT",
             description = "Only values that contain this text, in this case.")
     private Optional<String> text = Optional.empty();

@@ -1,5 +1,6 @@
 package io.jofka.sdk.mapping;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
@@ -26,18 +27,19 @@ final class ApplicationClasses {
             add(array.getComponentType());
         } else if (type instanceof Class<?> plain && isOwn(plain) && !plain.isEnum() && found.add(plain)) {
             Stream.ofNullable(plain.getGenericSuperclass()).forEach(this::add);
-            Stream.ofNullable(plain.getPermittedSubclasses())
-                    .flatMap(Arrays::stream)
-                    .forEach(this::add);
+            permittedSubclasses(plain).forEach(this::add);
             Arrays.stream(plain.getDeclaredFields())
                     .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                     .forEach(field -> add(field.getGenericType()));
-            Arrays.stream(plain.getAnnotations())
-                    .filter(annotation ->
-                            annotation.annotationType().getSimpleName().equals("JsonSubTypes"))
-                    .flatMap(annotation -> Arrays.stream((Annotation[]) Calls.call(annotation, "value")))
-                    .forEach(subtype -> add((Class<?>) Calls.call(subtype, "value")));
+            if (JsonLibraries.HAS_JACKSON_ANNOTATIONS
+                    && plain.getAnnotation(JsonSubTypes.class) instanceof JsonSubTypes subtypes) {
+                Arrays.stream(subtypes.value()).forEach(subtype -> add(subtype.value()));
+            }
         }
+    }
+
+    static Stream<Class<?>> permittedSubclasses(Class<?> type) {
+        return Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Arrays::stream);
     }
 
     static boolean isOwn(Class<?> type) {
@@ -48,19 +50,24 @@ final class ApplicationClasses {
         return found;
     }
 
-    /** Whether the name of an annotation, on one of the classes or their members, contains this text. */
-    boolean haveAnnotation(String part) {
-        return found.stream().anyMatch(type -> hasAnnotation(type, part));
+    /** Whether one of the classes or their members has an annotation from this package or one below it. */
+    boolean haveAnnotationIn(String library) {
+        return annotations()
+                .anyMatch(one -> one.annotationType().getPackageName().startsWith(library));
     }
 
-    static boolean hasAnnotation(Class<?> type, String part) {
+    Stream<Annotation> annotations() {
+        return found.stream().flatMap(ApplicationClasses::annotations);
+    }
+
+    /** Those of a class and its members. */
+    static Stream<Annotation> annotations(Class<?> type) {
         return Stream.<AnnotatedElement[]>of(
                         new AnnotatedElement[] {type},
                         type.getDeclaredFields(),
                         type.getDeclaredMethods(),
                         type.getDeclaredConstructors())
                 .flatMap(Arrays::stream)
-                .flatMap(element -> Arrays.stream(element.getAnnotations()))
-                .anyMatch(annotation -> annotation.annotationType().getName().contains(part));
+                .flatMap(element -> Arrays.stream(element.getAnnotations()));
     }
 }

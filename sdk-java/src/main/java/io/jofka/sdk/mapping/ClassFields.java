@@ -34,15 +34,15 @@ public final class ClassFields {
 
     /** Returns the type of a value, and adds its members. */
     private String add(Mapped value, String prefix, boolean isOptional) {
-        if (value instanceof Mapped.Items items) {
-            return add(items.item(), prefix, isOptional) + "[]";
-        } else if (value instanceof Mapped.Entries entries) {
-            values.addMap(prefix);
-            return add(entries.value(), prefix, isOptional);
-        } else if (value instanceof Mapped.Bean bean) {
-            return addBean(bean, prefix, isOptional);
-        }
-        return ((Mapped.Scalar) value).name();
+        return switch (value) {
+            case Mapped.Items(Mapped item) -> add(item, prefix, isOptional) + "[]";
+            case Mapped.Entries(Mapped entry) -> {
+                values.addMap(prefix);
+                yield add(entry, prefix, isOptional);
+            }
+            case Mapped.Bean bean -> addBean(bean, prefix, isOptional);
+            case Mapped.Scalar(String name) -> name;
+        };
     }
 
     private String addBean(Mapped.Bean bean, String prefix, boolean isOptional) {

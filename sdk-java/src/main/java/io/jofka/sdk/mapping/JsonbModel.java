@@ -1,5 +1,13 @@
 package io.jofka.sdk.mapping;
 
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.annotation.JsonbDateFormat;
+import jakarta.json.bind.annotation.JsonbProperty;
+import jakarta.json.bind.annotation.JsonbTransient;
+import jakarta.json.bind.annotation.JsonbTypeAdapter;
+import jakarta.json.bind.annotation.JsonbTypeDeserializer;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
+import jakarta.json.bind.annotation.JsonbTypeSerializer;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -18,26 +26,28 @@ import java.util.stream.Stream;
 
 /** JSON-B cannot be asked for the properties of a class, so these are the rules of its specification. A probe shows its naming strategy. */
 public final class JsonbModel {
+    private static final List<Class<? extends Annotation>> CUSTOM =
+            List.of(JsonbTypeAdapter.class, JsonbTypeSerializer.class, JsonbTypeDeserializer.class);
+
+    /** Shows how a mapper names fields. */
+    public record Probe(int twoWords) {}
+
     private final FieldNaming naming;
 
     private JsonbModel(FieldNaming naming) {
         this.naming = naming;
     }
 
-    /**
-     * With an unknown way of naming, the members are unknown too, and records are read as they were written.
-     *
-     * @param probe an object whose only member is {@code twoWords}
-     */
-    public static Mapped of(Object jsonb, Type type, Object probe) {
-        return FieldNaming.ofProbe(json(jsonb, probe))
+    /** With an unknown way of naming, the members are unknown too, and records are read as they were written. */
+    static Mapped of(Jsonb jsonb, Type type) {
+        return FieldNaming.ofProbe(probe(jsonb))
                 .map(naming -> new JsonbModel(naming).describe(type, Map.of()))
                 .orElse(Mapped.ANY);
     }
 
-    private static String json(Object jsonb, Object probe) {
+    private static String probe(Jsonb jsonb) {
         try {
-            return (String) Calls.call(jsonb, "toJson", probe);
+            return jsonb.toJson(new Probe(1));
         } catch (RuntimeException withoutRecords) {
             return "twoWords";
         }
@@ -87,8 +97,7 @@ public final class JsonbModel {
                 type,
                 Modifier.isAbstract(raw.getModifiers()) ? Mapped.Shape.OPEN : Mapped.Shape.EXACT,
                 () -> properties(raw, arguments),
-                () -> Stream.ofNullable(raw.getPermittedSubclasses())
-                        .flatMap(Arrays::stream)
+                () -> ApplicationClasses.permittedSubclasses(raw)
                         .map(subclass -> describe(subclass, Map.of()))
                         .toList());
     }
@@ -114,11 +123,12 @@ public final class JsonbModel {
     private Optional<Mapped.Property> property(Field field, Map<Type, Mapped> arguments) {
         List<Method> accessors = Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
                 .filter(method -> !method.isBridge()
-                        && method.getName().matches("(?i)(get|set|is)?\\Q" + field.getName() + "\\E"))
+                        && Stream.of("", "get", "set", "is")
+                                .anyMatch(prefix -> method.getName().equalsIgnoreCase(prefix + field.getName())))
                 .toList();
         List<AnnotatedElement> places = new ArrayList<>(accessors);
         places.add(field);
-        if ((accessors.isEmpty() && !Modifier.isPublic(field.getModifiers())) || has(places, "JsonbTransient")) {
+        if ((accessors.isEmpty() && !Modifier.isPublic(field.getModifiers())) || has(places, JsonbTransient.class)) {
             return Optional.empty();
         }
         Optional<Method> getter = accessors.stream()
@@ -140,29 +150,28 @@ public final class JsonbModel {
                 isCustom(places)
                         ? Mapped.ANY
                         : describe(getter.map(Method::getGenericReturnType).orElse(field.getGenericType()), arguments),
-                has(places, "JsonbDateFormat"),
+                has(places, JsonbDateFormat.class),
                 false));
     }
 
-    private static boolean isCustom(List<AnnotatedElement> places) {
-        return has(places, "JsonbType(Adapter|Serializer|Deserializer)");
+    /** Whether the annotation takes the mapping of a type out of the usual rules. */
+    static boolean mapsType(Annotation annotation) {
+        return CUSTOM.contains(annotation.annotationType()) || annotation instanceof JsonbTypeInfo;
     }
 
-    private static boolean has(List<AnnotatedElement> places, String pattern) {
-        return annotations(places, pattern).findAny().isPresent();
+    private static boolean isCustom(List<AnnotatedElement> places) {
+        return CUSTOM.stream().anyMatch(annotation -> has(places, annotation));
+    }
+
+    private static boolean has(List<AnnotatedElement> places, Class<? extends Annotation> annotation) {
+        return places.stream().anyMatch(place -> place.isAnnotationPresent(annotation));
     }
 
     private static Optional<String> givenName(List<AnnotatedElement> places) {
-        return annotations(places, "JsonbProperty")
-                .map(annotation -> (String) Calls.call(annotation, "value"))
+        return places.stream()
+                .flatMap(place -> Stream.ofNullable(place.getAnnotation(JsonbProperty.class)))
+                .map(JsonbProperty::value)
                 .filter(name -> !name.isEmpty())
                 .findFirst();
-    }
-
-    private static Stream<Annotation> annotations(List<AnnotatedElement> places, String pattern) {
-        return places.stream()
-                .flatMap(place -> Arrays.stream(place.getAnnotations()))
-                .filter(annotation ->
-                        annotation.annotationType().getSimpleName().matches(pattern));
     }
 }

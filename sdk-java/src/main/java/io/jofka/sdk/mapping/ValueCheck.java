@@ -61,7 +61,7 @@ public final class ValueCheck {
     }
 
     void addMember(String prefix, String name) {
-        names.computeIfAbsent(prefix, first -> new HashSet<>()).add(name);
+        names.computeIfAbsent(prefix, _ -> new HashSet<>()).add(name);
     }
 
     /** Whether an object of the JSON lacks a field of its class. */
@@ -82,7 +82,7 @@ public final class ValueCheck {
     }
 
     void addPrimitive(String prefix, String name) {
-        primitives.computeIfAbsent(prefix, first -> new HashSet<>()).add(name);
+        primitives.computeIfAbsent(prefix, _ -> new HashSet<>()).add(name);
     }
 
     /** The object at {@code prefix} has the class of the one at {@code enclosing}. */

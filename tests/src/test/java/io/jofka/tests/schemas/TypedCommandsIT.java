@@ -371,10 +371,29 @@ class TypedCommandsIT {
         client.admin().topics().truncate("mixed", 0, 1);
         List<Long> failed = new ArrayList<>();
         List<ConsumerRecord<byte[], byte[]>> plain =
-                client.typed("mixed").decode(stored, (record, reason) -> failed.add(record.offset()));
-        assertThat(failed, contains(0L, 1L));
+                client.decode(stored, null, (record, _) -> failed.add(record.offset()));
+        assertThat(failed, contains(1L));
+        assertThat(plain.get(0).value(), is(orders(0, 1).strip().getBytes(StandardCharsets.UTF_8)));
         assertThat(plain.get(1).value(), is(stored.get(1).value()));
         assertThat(plain.get(2).value(), is(orders(1, 2).strip().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aConsumerPrintsValuesWithTheFieldsOfAReaderVersion() {
+        int _ = typed("grown", 1);
+        cli.feed(orders(0, 1), "produce grown").ok();
+        client.admin()
+                .schemas()
+                .register(
+                        "grown-value",
+                        SchemaSpec.avro(ORDER.replace("]}", json(",{'name':'n','type':'int','default':7}]}"))));
+        assertThat(cli.run("consume grown -e").ok(), is(orders(0, 1)));
+        for (String version : List.of("2", "latest")) {
+            assertThat(
+                    cli.run("consume grown -e --reader-version " + version).ok(),
+                    is(json("{'id':'o0','total':0,'n':7}\n")));
+        }
+        assertThat(cli.run("consume grown -e --reader-version new").failed(1), containsString("readerVersion"));
     }
 
     @Test
