@@ -146,7 +146,7 @@ final class PerfCommands {
         } else {
             main.out().line(stats.rates());
             if (times) {
-                main.out().print(stats.times().render());
+                main.out().print(stats.histogram());
             }
         }
     }
