@@ -17,8 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Records for topics that may be typed. They wait for a node to encode them, many in one request. They reach the accumulator in their order,
@@ -35,9 +34,7 @@ final class EncodingQueue {
     /** The number of records of each topic that have not reached the accumulator or failed. */
     private final Map<String, Integer> pendingByTopic = new ConcurrentHashMap<>();
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition progress = lock.newCondition();
-    /** This and all fields below are guarded by the lock. Records leave it when their request has ended. */
+    /** This and all fields below are guarded by the monitor. Records leave it when their request has ended. */
     private final Deque<Entry> waiting = new ArrayDeque<>();
 
     private long added;
@@ -65,8 +62,7 @@ final class EncodingQueue {
         Entry entry = new Entry(
                 topic, partition, record, encoder.members(record), Timeouts.endNanos(settings.deliveryTimeout()));
         space.reserve(entry.heldBytes(), settings.maxBlock().toNanos());
-        lock.lock();
-        try {
+        synchronized (this) {
             if (isClosed) {
                 throw new IllegalStateException("The producer is closed.");
             }
@@ -77,8 +73,6 @@ final class EncodingQueue {
                 isRunning = true;
                 Threads.cheap("jofka-encode", this::run).start();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -112,35 +106,29 @@ final class EncodingQueue {
     }
 
     /** The first records as far as they have the same topic; empty if the thread has to end. */
-    private List<Entry> next() {
-        lock.lock();
-        try {
-            List<Entry> entries = new ArrayList<>();
-            long bytes = 0;
-            for (Entry entry : waiting) {
-                bytes += entry.record().maxBytes();
-                if (!entries.isEmpty()
-                        && (!entry.topic().equals(entries.get(0).topic())
-                                || bytes > SchemaConversions.MAX_BYTES
-                                || entries.size() == SchemaConversions.MAX_RECORDS)) {
-                    break;
-                }
-                entries.add(entry);
+    private synchronized List<Entry> next() {
+        List<Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        for (Entry entry : waiting) {
+            bytes += entry.record().maxBytes();
+            if (!entries.isEmpty()
+                    && (!entry.topic().equals(entries.getFirst().topic())
+                            || bytes > SchemaConversions.MAX_BYTES
+                            || entries.size() == SchemaConversions.MAX_RECORDS)) {
+                break;
             }
-            isRunning = !entries.isEmpty();
-            return entries;
-        } finally {
-            lock.unlock();
+            entries.add(entry);
         }
+        isRunning = !entries.isEmpty();
+        return entries;
     }
 
     private List<ConvertedRecord> encode(List<Entry> entries) {
-        Retries retries =
-                new Retries(Timeouts.left(entries.get(entries.size() - 1).endNanos()));
+        Retries retries = new Retries(Timeouts.left(entries.getLast().endNanos()));
         return retries.call(() -> pendingCount() == 0
                 ? List.of()
                 : encoder.request(
-                        entries.get(0).topic(),
+                        entries.getFirst().topic(),
                         entries.stream().map(Entry::members).toList()));
     }
 
@@ -158,7 +146,7 @@ final class EncodingQueue {
 
     private void fail(Entry entry, JofkaException why) {
         release(entry);
-        failures.add(1, only -> entry.record().callback().failed(why), this::settle);
+        failures.add(1, _ -> entry.record().callback().failed(why), this::settle);
     }
 
     private static JofkaException notSent(Throwable why) {
@@ -169,63 +157,40 @@ final class EncodingQueue {
 
     /** Takes the record if it is the first that waits. It is not if {@link #close} has taken it. */
     @SuppressWarnings("ReferenceEquality")
-    private boolean takeFirst(Entry entry) {
-        lock.lock();
-        try {
-            return waiting.peek() == entry && waiting.poll() != null;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean takeFirst(Entry entry) {
+        return waiting.peek() == entry && waiting.poll() != null;
     }
 
     private void release(Entry entry) {
         space.release(entry.heldBytes());
-        pendingByTopic.computeIfPresent(entry.topic(), (topic, count) -> count == 1 ? null : count - 1);
+        pendingByTopic.computeIfPresent(entry.topic(), (_, count) -> count == 1 ? null : count - 1);
     }
 
-    private void settle() {
-        lock.lock();
-        try {
-            passed++;
-            progress.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void settle() {
+        passed++;
+        notifyAll();
     }
 
     /** Waits until all earlier records have reached the accumulator or failed; returns false after a timeout. */
-    boolean flush(long endNanos) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            long mark = added;
-            while (passed < mark && endNanos - System.nanoTime() > 0) {
-                progress.awaitNanos(endNanos - System.nanoTime());
-            }
-            return passed >= mark;
-        } finally {
-            lock.unlock();
+    synchronized boolean flush(long endNanos) throws InterruptedException {
+        long mark = added;
+        while (passed < mark && endNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
         }
+        return passed >= mark;
     }
 
-    long pendingCount() {
-        lock.lock();
-        try {
-            return added - passed;
-        } finally {
-            lock.unlock();
-        }
+    synchronized long pendingCount() {
+        return added - passed;
     }
 
     /** Rejects new records, and fails those that wait. */
     void close() {
         List<Entry> rest;
-        lock.lock();
-        try {
+        synchronized (this) {
             isClosed = true;
             rest = List.copyOf(waiting);
             waiting.clear();
-        } finally {
-            lock.unlock();
         }
         rest.forEach(entry -> fail(entry, new UnreachableException("The producer was closed.", null)));
     }

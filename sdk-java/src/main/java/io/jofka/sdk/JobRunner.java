@@ -114,7 +114,7 @@ record JobRunner<K, V>(
         while (true) {
             try {
                 if (!calls.acknowledge(List.of(QueueCalls.ack(receipt, outcome)), Duration.ZERO)
-                        .get(0)) {
+                        .getFirst()) {
                     LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " has lost its lock, and runs again");
                 }
                 return;

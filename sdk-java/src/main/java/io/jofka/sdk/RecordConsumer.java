@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     private final LagGauges lags;
     private final boolean commitsItself;
     /** Lets another thread close the consumer between two calls. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     /** @param firstUnhandled of a listener: the first offset of a partition that it has polled and not handled */
     RecordConsumer(
@@ -80,11 +79,8 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void locked(Runnable call) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             call.run();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -157,11 +153,8 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     @Override
     public List<ConsumerRecord<K, V>> poll(Duration longest) {
         long endNanos = Timeouts.endNanos(longest);
-        lock.lock();
-        try {
+        synchronized (lock) {
             return read(poller.poll(polling.maxRecords(), longest), endNanos);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -231,11 +224,8 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return poller.commitAsync(poller.positions());
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -66,7 +66,7 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
     /** @throws DataException if the record does not fit */
     ProducerRecord<byte[], byte[]> encode(ProducerRecord<byte[], byte[]> plain) {
         ConvertedRecord result = request(plain.topic(), List.of(members(plain.key(), plain.value(), plain.headers())))
-                .get(0);
+                .getFirst();
         requireFit(plain.topic(), result);
         return new ProducerRecord<>(
                 plain.topic(),

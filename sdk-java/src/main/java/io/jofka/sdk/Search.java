@@ -61,7 +61,7 @@ public final class Search<K, V> {
                 return records;
             }
             Problem why =
-                    Problems.read(Json.members(Json.value(unavailable.get(0).getOrDefault("problem", "{}"))));
+                    Problems.read(Json.members(Json.value(unavailable.getFirst().getOrDefault("problem", "{}"))));
             if (!why.retriable() || !retries.pause()) {
                 throw new ProblemException(why);
             }

@@ -21,7 +21,7 @@ final class LazyHeaders extends AbstractList<RecordHeader> implements RandomAcce
     LazyHeaders(RecordCursor record) {
         data = record.data.slice(record.headersStart, record.recordEnd - record.headersStart);
         size = record.headerCount;
-        starts = new int[(size + INDEX_INTERVAL - 1) / INDEX_INTERVAL];
+        starts = new int[Math.ceilDiv(size, INDEX_INTERVAL)];
         for (int i = 1; i < starts.length; i++) {
             starts[i] = skip(starts[i - 1], INDEX_INTERVAL).position();
         }

@@ -175,7 +175,7 @@ public final class PartitionLanes {
         if (lane == null || lane.isStopped) {
             return;
         }
-        FetchedRecord failed = lane.slices.getFirst().records().get(0);
+        FetchedRecord failed = lane.slices.getFirst().records().getFirst();
         FetchedRecord kept =
                 new FetchedRecord(failed.partition(), failed.record().copy());
         charge(lane, size(kept.record()) - lane.bytes);

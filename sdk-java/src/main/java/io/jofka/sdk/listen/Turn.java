@@ -23,7 +23,7 @@ public final class Turn {
     }
 
     public PartitionName partition() {
-        return records.get(0).partition();
+        return records.getFirst().partition();
     }
 
     public List<FetchedRecord> records() {

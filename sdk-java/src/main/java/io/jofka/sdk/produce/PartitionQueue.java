@@ -127,14 +127,14 @@ final class PartitionQueue {
             throw new IllegalStateException("no batch is in flight");
         }
         inFlight = null;
-        if (outcome instanceof SendOutcome.Stored stored) {
-            backoff.reset();
-            return new RetryDecision.Done(stored.baseOffset(), stored.appendTimeMs());
-        }
-        if (outcome instanceof SendOutcome.Replaced replaced) {
-            return replace(batch, replaced.batches());
-        }
-        return failed(batch, ((SendOutcome.Failed) outcome).why(), nowNanos);
+        return switch (outcome) {
+            case SendOutcome.Stored(long baseOffset, long appendTimeMs) -> {
+                backoff.reset();
+                yield new RetryDecision.Done(baseOffset, appendTimeMs);
+            }
+            case SendOutcome.Replaced(List<PendingBatch> parts) -> replace(batch, parts);
+            case SendOutcome.Failed(JofkaException why) -> failed(batch, why, nowNanos);
+        };
     }
 
     private RetryDecision replace(PendingBatch unstored, List<PendingBatch> parts) {
@@ -145,9 +145,7 @@ final class PartitionQueue {
         }
         resetSequence(unstored);
         isLastOpen &= !waiting.isEmpty();
-        for (int i = parts.size() - 1; i >= 0; i--) {
-            waiting.addFirst(parts.get(i));
-        }
+        parts.reversed().forEach(waiting::addFirst);
         return new RetryDecision.Retry();
     }
 

@@ -120,13 +120,11 @@ final class PartitionSender implements Runnable {
         try {
             long now = System.nanoTime();
             RetryDecision decision = queue.handle(outcome, now);
-            if (decision instanceof RetryDecision.Done done) {
-                runCallbacks(
-                        batch,
-                        record -> batch.completeRecord(record, partition, done.baseOffset(), done.appendTimeMs()));
-            } else if (decision instanceof RetryDecision.GivenUp failed) {
-                runCallbacks(batch, record -> batch.failRecord(record, failed.why()));
-                giveUp(queue.expired(now), failed.why());
+            if (decision instanceof RetryDecision.Done(long baseOffset, long appendTimeMs)) {
+                runCallbacks(batch, record -> batch.completeRecord(record, partition, baseOffset, appendTimeMs));
+            } else if (decision instanceof RetryDecision.GivenUp(JofkaException why)) {
+                runCallbacks(batch, record -> batch.failRecord(record, why));
+                giveUp(queue.expired(now), why);
             } else if (isClosed) {
                 giveUp(queue.clear(), new UnreachableException("The producer was closed.", null));
             }

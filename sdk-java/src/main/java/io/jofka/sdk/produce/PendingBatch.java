@@ -165,7 +165,7 @@ final class PendingBatch {
             part.heldBytes = Math.min(part.heldBytes, left);
             left -= part.heldBytes;
         }
-        parts.get(parts.size() - 1).heldBytes += left;
+        parts.getLast().heldBytes += left;
         return parts;
     }
 

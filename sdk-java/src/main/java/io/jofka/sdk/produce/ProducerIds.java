@@ -8,7 +8,6 @@ import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The producer ids of a producer. All partitions share one; another is needed only when a partition has used up its
@@ -16,7 +15,6 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class ProducerIds {
     private final Nodes nodes;
-    private final ReentrantLock lock = new ReentrantLock();
     private volatile List<Long> ids = List.of();
 
     ProducerIds(Nodes nodes) {
@@ -29,16 +27,13 @@ final class ProducerIds {
         if (number < known.size()) {
             return known.get(number);
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             List<Long> all = new ArrayList<>(ids);
             while (all.size() <= number) {
                 all.add(request());
             }
             ids = List.copyOf(all);
             return all.get(number);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -50,7 +45,7 @@ final class ProducerIds {
             if (Json.members(response.body()).get("producerId") instanceof Long id && id >= 0) {
                 return id;
             }
-        } catch (DataException e) {
+        } catch (DataException _) {
             // not JSON, so not from a node
         }
         // without an id the leader would store every retry again

@@ -45,7 +45,7 @@ final class Sender {
         this.settings = settings;
         this.permits = new Semaphore(settings.inFlight());
         this.parameters = "/batches?acks=" + settings.acks() + "&timeoutMs="
-                + Math.max(1, Math.min(settings.requestTimeout().toMillis() - GRACE_MS, 60_000));
+                + Math.clamp(settings.requestTimeout().toMillis() - GRACE_MS, 1, 60_000);
     }
 
     /** Waits until another request is allowed; the next batch grows meanwhile. */

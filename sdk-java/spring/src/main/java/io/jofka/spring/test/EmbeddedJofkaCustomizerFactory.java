@@ -18,7 +18,6 @@ final class EmbeddedJofkaCustomizerFactory implements ContextCustomizerFactory {
         if (annotation == null) {
             return null;
         }
-        Assert.state(Runtime.version().feature() >= 25, "@EmbeddedJofka needs a JDK 25 or newer.");
         Assert.state(
                 ClassUtils.isPresent("io.jofka.testing.EmbeddedCluster", testClass.getClassLoader()),
                 "@EmbeddedJofka needs the test dependency io.jofka:jofka-test.");

@@ -7,8 +7,6 @@ import io.jofka.sdk.error.JofkaException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +15,7 @@ final class Deliveries {
     private final Producer<byte[], byte[]> producer;
     private final AtomicLong open = new AtomicLong();
     private final AtomicReference<@Nullable JofkaException> failure = new AtomicReference<>();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+
     /** The producer may be shared with other tasks. */
     Deliveries(Producer<byte[], byte[]> producer) {
         this.producer = producer;
@@ -42,27 +39,19 @@ final class Deliveries {
         if (open.decrementAndGet() > 0 && why == null) {
             return;
         }
-        lock.lock();
-        try {
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+        synchronized (this) {
+            notifyAll();
         }
     }
 
     /** Waits until all records are stored. Throws what went wrong with one of them. */
-    void await() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (open.get() > 0 && failure.get() == null) {
-                changed.await();
-            }
-            JofkaException why = failure.get();
-            if (why != null) {
-                throw why;
-            }
-        } finally {
-            lock.unlock();
+    synchronized void await() throws InterruptedException {
+        while (open.get() > 0 && failure.get() == null) {
+            wait();
+        }
+        JofkaException why = failure.get();
+        if (why != null) {
+            throw why;
         }
     }
 }

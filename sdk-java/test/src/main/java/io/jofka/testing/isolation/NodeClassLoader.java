@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * that only the first has to load and compile the classes. Thread-safe.
  */
 public final class NodeClassLoader extends ClassLoader {
-    private static final int NODE_JAVA = 25;
     private static final String OWN_PACKAGE = NodeClassLoader.class.getPackageName() + ".";
 
     private static @Nullable NodeClassLoader shared;
@@ -38,11 +37,10 @@ public final class NodeClassLoader extends ClassLoader {
         this.jars = jars;
     }
 
-    /** @throws IllegalStateException if this JVM is too old for the node, or runs on Windows */
+    /** @throws IllegalStateException if this JVM runs on Windows */
     public static synchronized ClassLoader shared() {
         if (shared == null) {
             requireSystem(System.getProperty("os.name"));
-            requireJava(Runtime.version().feature());
             try {
                 shared = new NodeClassLoader(new NodeJars());
             } catch (IOException e) {
@@ -58,14 +56,6 @@ public final class NodeClassLoader extends ClassLoader {
             throw new IllegalStateException("An embedded node does not run on " + name + ", since it needs the file"
                     + " operations of Linux or macOS. Run the tests in WSL 2, or connect them to a node that runs"
                     + " there or in a container.");
-        }
-    }
-
-    static void requireJava(int running) {
-        if (running < NODE_JAVA) {
-            throw new IllegalStateException("An embedded node needs Java " + NODE_JAVA + " or newer, but this is Java "
-                    + running + ". Run the tests on a newer JDK; the application may still be compiled for an older"
-                    + " one.");
         }
     }
 

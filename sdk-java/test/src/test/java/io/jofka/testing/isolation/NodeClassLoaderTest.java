@@ -24,12 +24,4 @@ class NodeClassLoaderTest {
                         .getMessage(),
                 startsWith("An embedded node does not run on Windows 11,"));
     }
-
-    @Test
-    void anOldJavaIsRejected() {
-        assertThat(
-                assertThrows(IllegalStateException.class, () -> NodeClassLoader.requireJava(21))
-                        .getMessage(),
-                startsWith("An embedded node needs Java 25 or newer, but this is Java 21."));
-    }
 }

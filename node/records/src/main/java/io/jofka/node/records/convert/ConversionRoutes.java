@@ -1,6 +1,5 @@
 package io.jofka.node.records.convert;
 
-import io.jofka.node.rest.data.schema.VersionPin;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
@@ -22,6 +21,7 @@ import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.SchemaChoices;
+import io.jofka.node.rest.data.schema.VersionPin;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
