@@ -91,7 +91,8 @@ final class Binding extends ReaderWriterProvider {
             out.writeStartObject();
             for (RecordComponent component : valueType.getRecordComponents()) {
                 try {
-                    if (component.getAccessor().invoke(whole) instanceof Object member) {
+                    Object member = component.getAccessor().invoke(whole);
+                    if (member != null) {
                         out.writeName(component.getName());
                         writer.writeValue(member);
                     }

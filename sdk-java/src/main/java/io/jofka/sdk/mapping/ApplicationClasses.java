@@ -31,9 +31,8 @@ final class ApplicationClasses {
             Arrays.stream(plain.getDeclaredFields())
                     .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                     .forEach(field -> add(field.getGenericType()));
-            if (JsonLibraries.HAS_JACKSON_ANNOTATIONS
-                    && plain.getAnnotation(JsonSubTypes.class) instanceof JsonSubTypes subtypes) {
-                Arrays.stream(subtypes.value()).forEach(subtype -> add(subtype.value()));
+            if (JsonLibraries.HAS_JACKSON_ANNOTATIONS && plain.isAnnotationPresent(JsonSubTypes.class)) {
+                Arrays.stream(plain.getAnnotation(JsonSubTypes.class).value()).forEach(subtype -> add(subtype.value()));
             }
         }
     }

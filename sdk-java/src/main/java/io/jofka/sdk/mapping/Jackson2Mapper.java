@@ -248,9 +248,9 @@ final class Jackson2Mapper implements TypeMapper {
 
         @Override
         public boolean isWrapped() {
-            return context instanceof SerializerProvider out
-                    && call(false, () -> out.findTypeSerializer(type)) instanceof TypeSerializer ids
-                    && ids.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT;
+            TypeSerializer ids =
+                    context instanceof SerializerProvider out ? call(false, () -> out.findTypeSerializer(type)) : null;
+            return ids != null && ids.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT;
         }
 
         @Override

@@ -246,9 +246,10 @@ final class Jackson3Mapper implements TypeMapper {
 
         @Override
         public boolean isWrapped() {
-            return context instanceof SerializationContext out
-                    && call(false, () -> out.findTypeSerializer(type)) instanceof TypeSerializer ids
-                    && ids.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT;
+            TypeSerializer ids = context instanceof SerializationContext out
+                    ? call(false, () -> out.findTypeSerializer(type))
+                    : null;
+            return ids != null && ids.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT;
         }
 
         @Override
