@@ -78,6 +78,7 @@
     <version.jackson3>3.3.1</version.jackson3>
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.httpclient>5.7</version.httpclient>
+    <version.httpcore>5.5.1</version.httpcore>
     <version.commons-io>2.22.0</version.commons-io>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.fastcsv>4.4.1</version.fastcsv>
@@ -189,6 +190,7 @@
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson3}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${version.bouncycastle}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${version.httpclient}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${version.httpcore}</version></dependency>
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${version.commons-io}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${version.hdrhistogram}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${version.fastcsv}</version></dependency>

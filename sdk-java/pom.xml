@@ -9,6 +9,7 @@
   <description>Producer, consumer, live tail and administration over REST. Needs nothing of Kafka.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- only for those who use JsonSerde, MicrometerMetrics or OpenTelemetry -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><optional>true</optional></dependency>

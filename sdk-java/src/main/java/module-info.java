@@ -1,6 +1,7 @@
 /** Producers, consumers, live tails and administration of a Jofka cluster over REST. */
 module io.jofka.sdk {
     requires transitive io.jofka.api;
+    requires org.apache.httpcomponents.core5.httpcore5;
     requires static transitive org.jspecify;
     // not transitive: modules that require this one would need it to compile, even without JsonSerde
     requires static jakarta.json.bind;
