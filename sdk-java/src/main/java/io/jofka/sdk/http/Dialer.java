@@ -3,6 +3,8 @@ package io.jofka.sdk.http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -17,11 +19,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.hc.core5.io.Closer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections. A host name may resolve to several addresses, like that of a headless service in Kubernetes: all
- * are tried, the one that worked last first. Thread-safe.
+ * Opens connections, through the JVM's proxy if it has one for the node. A host name may resolve to several addresses,
+ * like that of a headless service in Kubernetes: all are tried, the one that worked last first. Thread-safe.
  */
 final class Dialer {
     private final int connectMs;
@@ -42,47 +45,61 @@ final class Dialer {
     }
 
     Connection connect(URI node) throws NotSent {
-        boolean isSecure = node.getScheme().equals("https");
-        int port = NodeAddress.port(node) > 0 ? NodeAddress.port(node) : isSecure ? 443 : 80;
+        int port = NodeAddress.port(node) > 0 ? NodeAddress.port(node) : isSecure(node) ? 443 : 80;
         String host = NodeAddress.host(node);
-        IOException failure = new UnknownHostException(host);
+        ProxySelector proxies = ProxySelector.getDefault();
+        Proxy proxy = proxies == null ? Proxy.NO_PROXY : proxies.select(node).getFirst();
         try {
+            if (proxy.type() != Proxy.Type.DIRECT) {
+                return connect(node, proxy, InetSocketAddress.createUnresolved(host, port));
+            }
+            IOException failure = new UnknownHostException(host);
             for (InetAddress address : addresses(host)) {
                 try {
-                    Connection connection = connect(new InetSocketAddress(address, port), host, isSecure);
+                    Connection connection = connect(node, proxy, new InetSocketAddress(address, port));
                     lastGoodAddresses.put(host, address);
                     return connection;
                 } catch (IOException e) {
                     failure = e;
                 }
             }
-        } catch (UnknownHostException e) {
-            failure = e;
+            throw failure;
+        } catch (IOException e) {
+            String via = proxy.address() instanceof InetSocketAddress at
+                    ? " through the proxy " + at.getHostString() + ":" + at.getPort()
+                    : "";
+            throw new NotSent(node + " cannot be reached" + via + " (" + e.getMessage() + ")", e);
         }
-        throw new NotSent(node + " cannot be reached (" + failure.getMessage() + ")", failure);
+    }
+
+    private static boolean isSecure(URI node) {
+        return node.getScheme().equals("https");
     }
 
     private List<InetAddress> addresses(String host) throws UnknownHostException {
         List<InetAddress> addresses = new ArrayList<>(Arrays.asList(names.of(host)));
         InetAddress last = lastGoodAddresses.get(host);
         if (last != null && addresses.remove(last)) {
-            addresses.add(0, last);
+            addresses.addFirst(last);
         }
         return addresses;
     }
 
-    private Connection connect(InetSocketAddress address, String host, boolean isSecure) throws IOException {
-        Socket socket = new Socket();
+    /** The JDK's socket opens a tunnel through a proxy. HTTP proxies allow that only for TLS, and forward other requests. */
+    private Connection connect(URI node, Proxy proxy, InetSocketAddress address) throws IOException {
+        boolean isForwarded = proxy.type() == Proxy.Type.HTTP && !isSecure(node);
+        Socket wire = new Socket(isForwarded ? Proxy.NO_PROXY : proxy);
         try {
-            socket.setTcpNoDelay(true);
-            socket.connect(address, connectMs);
-            return new Connection(isSecure ? startTls(socket, host, address.getPort()) : socket, socket);
+            wire.setTcpNoDelay(true);
+            wire.connect(
+                    isForwarded && proxy.address() instanceof InetSocketAddress at
+                            ? new InetSocketAddress(at.getHostString(), at.getPort())
+                            : address,
+                    connectMs);
+            Socket socket = isSecure(node) ? startTls(wire, NodeAddress.host(node), address.getPort()) : wire;
+            return new Connection(socket, wire, node, isForwarded);
         } catch (IOException e) {
-            try {
-                socket.close();
-            } catch (IOException gone) {
-                e.addSuppressed(gone);
-            }
+            Closer.closeQuietly(wire);
             throw e;
         }
     }
@@ -98,7 +115,6 @@ final class Dialer {
             secure.setSSLParameters(parameters);
             socket.setSoTimeout(connectMs);
             secure.startHandshake();
-            socket.setSoTimeout(0);
             return secure;
         } catch (SSLException e) {
             throw new SSLException(reason(e), e);

@@ -1,35 +1,43 @@
 package io.jofka.sdk.http;
 
 import io.jofka.sdk.runtime.Threads;
+import io.jofka.sdk.runtime.Timeouts;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.pool.LaxConnPool;
+import org.apache.hc.core5.pool.PoolEntry;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
-/**
- * HTTP/1.1 over blocking sockets, which are cheap on virtual threads: requests run in the calling thread, and bodies
- * are copied once. Reuses connections.
- */
+/** Sends requests with Apache HttpCore over blocking sockets, in the calling thread. Reuses connections. */
 public final class SocketTransport implements Transport {
     /** Nodes close connections that have been idle for longer. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(30);
     /** A connection that has been idle for longer is tested before use: its node may have been restarted. */
-    private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long FRESH_MS = 1_000;
+
+    private static final int MAX_BODY_BYTES = 512 << 20;
 
     /** A request that has this header gets no credentials of the client. */
     private static final String AUTHORIZATION = "Authorization";
@@ -40,12 +48,11 @@ public final class SocketTransport implements Transport {
     private final Dialer dialer;
     private final SocketTimeouts timeouts;
     private final Logins logins;
-    private final Map<URI, ConcurrentLinkedDeque<Connection>> idle = new ConcurrentHashMap<>();
-    private final Set<Connection> busy = ConcurrentHashMap.newKeySet();
+    /** Unlike the strict pool, this one also serves a thread that has been interrupted, as when it commits and ends. */
+    private final LaxConnPool<URI, Connection> pool = new LaxConnPool<>(Integer.MAX_VALUE);
+
     private final ScheduledThreadPoolExecutor deadlines;
-    private final AtomicBoolean isSweeping = new AtomicBoolean();
     private volatile boolean hasReachedNode;
-    private volatile boolean isClosed;
 
     /** {@code authorization} returns the value of the {@code Authorization} header for each request; empty for none. */
     public SocketTransport(Duration connectTimeout, @Nullable SSLContext tls, Supplier<String> authorization) {
@@ -71,6 +78,8 @@ public final class SocketTransport implements Transport {
         this.logins = new Logins(authorization, System::nanoTime);
         this.deadlines = deadlines;
         deadlines.setRemoveOnCancelPolicy(true);
+        long sweepMs = timeouts.idle().toMillis() / 10;
+        var _ = deadlines.scheduleWithFixedDelay(pool::closeExpired, sweepMs, sweepMs, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -87,93 +96,95 @@ public final class SocketTransport implements Transport {
 
     @Override
     public HttpResponse exchange(URI node, HttpRequest request) throws IOException, InterruptedException {
-        String caller = caller(request);
-        Optional<HttpResponse> rejected = logins.recentRejection(caller);
-        if (rejected.isPresent()) {
-            return rejected.get();
-        }
-        byte[] text = head(node, request, caller);
-        Connection connection = connection(node);
-        ScheduledFuture<?> deadline = deadline(connection, request);
-        boolean isDone = false;
-        try {
-            connection.send(text, request.body());
-            if (request.upload().isPresent()) {
-                connection.send(request.upload().get());
-            }
-            Connection.Head head = connection.head();
-            // if the deadline has already fired, it closes the connection, which must not be reused then
-            boolean isInTime = deadline.cancel(false);
-            connection.setReadTimeout((int) timeouts.body().toMillis());
-            HttpResponse response = response(head, connection.body(head), caller);
-            isDone = isInTime && connection.isReusable();
-            return response;
-        } catch (IOException | RuntimeException e) {
-            throw toIoException(e, deadline, request);
-        } finally {
-            deadline.cancel(false);
-            releaseConnection(node, connection, isDone);
-        }
+        return send(node, request, false).response();
     }
 
     @Override
     public Streamed open(URI node, HttpRequest request) throws IOException, InterruptedException {
+        return send(node, request, true);
+    }
+
+    private Streamed send(URI node, HttpRequest request, boolean wantsStream) throws IOException, InterruptedException {
         String caller = caller(request);
         Optional<HttpResponse> rejected = logins.recentRejection(caller);
         if (rejected.isPresent()) {
             return new Streamed(rejected.get(), InputStream.nullInputStream());
         }
-        byte[] text = head(node, request, caller);
-        Connection connection = connection(node);
-        ScheduledFuture<?> deadline = deadline(connection, request);
-        boolean isOpen = false;
+        Map<String, String> headers = headers(request, caller);
+        Lease lease = new Lease(node);
+        boolean isStreaming = false;
         try {
-            connection.send(text, request.body());
-            Connection.Head head = connection.head();
-            boolean isStream = head.status() / 100 == 2;
-            connection.setReadTimeout((int) (isStream ? timeouts.stream() : timeouts.body()).toMillis());
-            byte[] body = isStream ? new byte[0] : connection.body(head);
-            InputStream stream = isStream ? connection.stream(head) : InputStream.nullInputStream();
-            isOpen = isStream;
-            return new Streamed(response(head, body, caller), stream);
-        } catch (IOException | RuntimeException e) {
-            throw toIoException(e, deadline, request);
+            Connection connection = lease.connection();
+            ClassicHttpResponse head = headInTime(connection, request, headers);
+            HttpEntity entity = head.getEntity();
+            if (wantsStream && head.getCode() / 100 == 2 && entity != null) {
+                connection.setSocketTimeout(Timeout.of(timeouts.stream()));
+                Streamed streamed = new Streamed(response(head, new byte[0], caller), lease.stream(entity));
+                isStreaming = true;
+                return streamed;
+            }
+            connection.setSocketTimeout(Timeout.of(timeouts.body()));
+            byte[] body = entity == null ? new byte[0] : body(entity);
+            lease.release(connection.isReusable());
+            return new Streamed(response(head, body, caller), InputStream.nullInputStream());
+        } catch (RejectedExecutionException _) {
+            // the client was closed while this connection was opened
+            throw closed();
+        } catch (IOException | HttpException | RuntimeException e) {
+            if (!(e instanceof NotSent) && Thread.currentThread().isInterrupted()) {
+                throw new InterruptedException("interrupted while waiting for a response");
+            }
+            throw e instanceof IOException broken ? broken : new IOException("cannot read the response: " + e, e);
         } finally {
-            deadline.cancel(false);
-            if (!isOpen) {
-                releaseConnection(node, connection, false);
+            if (!isStreaming) {
+                lease.release(false);
             }
         }
     }
 
-    private ScheduledFuture<?> deadline(Connection connection, HttpRequest request) {
+    /** The deadline closes the connection, since the timeout of a socket does not end a blocked write. */
+    private ClassicHttpResponse headInTime(Connection connection, HttpRequest request, Map<String, String> headers)
+            throws IOException, HttpException {
+        AtomicBoolean isWaiting = new AtomicBoolean(true);
+        Duration timeout = request.upload().isPresent() ? Timeouts.FOREVER : request.timeout();
+        Future<?> deadline = deadlines.schedule(
+                () -> {
+                    if (isWaiting.getAndSet(false)) {
+                        connection.close();
+                    }
+                },
+                timeout.toNanos(),
+                TimeUnit.NANOSECONDS);
         try {
-            long nanos = request.upload().isPresent()
-                    ? Long.MAX_VALUE
-                    : request.timeout().toNanos();
-            return deadlines.schedule(connection::close, nanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            // the client was closed while this connection was opened
-            connection.close();
-            throw closed();
+            ClassicHttpResponse head = connection.send(request, headers);
+            if (isWaiting.getAndSet(false)) {
+                return head;
+            }
+        } catch (IOException e) {
+            if (isWaiting.get()) {
+                throw e;
+            }
+        } finally {
+            deadline.cancel(false);
         }
+        throw new IOException("no response within " + timeout.toMillis() + " ms");
+    }
+
+    private static byte[] body(HttpEntity entity) throws IOException {
+        long size = entity.getContentLength();
+        if (size < 0) {
+            return entity.getContent().readAllBytes();
+        } else if (size > MAX_BODY_BYTES) {
+            throw new IOException("invalid response size: " + size + " bytes");
+        }
+        byte[] body = new byte[(int) size];
+        // the library throws if the body ends early
+        int _ = entity.getContent().readNBytes(body, 0, body.length);
+        return body;
     }
 
     private static IllegalStateException closed() {
         return new IllegalStateException("The client is closed.");
-    }
-
-    /** Describes a failure after the first byte was sent, when the node may have received the request. */
-    private static IOException toIoException(Exception e, ScheduledFuture<?> deadline, HttpRequest request)
-            throws InterruptedException {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedException("interrupted while waiting for a response");
-        }
-        // the task that closes the connection may still be running
-        if (!deadline.isCancelled() && deadline.getDelay(TimeUnit.NANOSECONDS) <= 0) {
-            return new IOException("no response within " + request.timeout().toMillis() + " ms", e);
-        }
-        return e instanceof IOException broken ? broken : new IOException("cannot read the response: " + e, e);
     }
 
     private String caller(HttpRequest request) throws NotSent {
@@ -181,121 +192,84 @@ public final class SocketTransport implements Transport {
     }
 
     /** At first, a gateway without a route means a wrong address. Later it is an outage, as when a tunnel is offline. */
-    private HttpResponse response(Connection.Head head, byte[] body, String caller) throws IOException {
-        HttpResponse response = new HttpResponse(head.status(), head::header, body);
+    private HttpResponse response(ClassicHttpResponse head, byte[] body, String caller) throws IOException {
+        HttpResponse response = new HttpResponse(head.getCode(), name -> Optional.ofNullable(head.getFirstHeader(name)).map(Header::getValue), body);
         boolean isOfGateway = response.isOfGateway();
         if (!hasReachedNode && !isOfGateway && response.isOk()) {
             hasReachedNode = true;
-        } else if (hasReachedNode && isOfGateway && (head.status() < 400 || NO_ROUTE.contains(head.status()))) {
-            String why = "a gateway has responded with status " + head.status() + " instead of a node";
+        } else if (hasReachedNode && isOfGateway && (head.getCode() < 400 || NO_ROUTE.contains(head.getCode()))) {
+            String why = "a gateway has responded with status " + head.getCode() + " instead of a node";
             throw response.isOk() ? new IOException(why) : new NotSent(why);
         }
         return logins.onResponse(caller, response);
     }
 
-    private static byte[] head(URI node, HttpRequest request, String caller) {
-        StringBuilder head = new StringBuilder(256)
-                .append(request.method())
-                .append(' ')
-                .append(node.getRawPath())
-                .append(request.path())
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(node.getRawAuthority())
-                .append("\r\n");
-        request.headers().forEach((name, value) -> {
-            if (!name.equals(AUTHORIZATION) || !value.isEmpty()) {
-                field(head, name, value);
+    private static Map<String, String> headers(HttpRequest request, String caller) {
+        Map<String, String> headers = new HashMap<>(request.headers());
+        headers.putIfAbsent(AUTHORIZATION, caller);
+        headers.remove(AUTHORIZATION, "");
+        headers.forEach((name, value) -> {
+            if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0) {
+                throw new IllegalArgumentException("header " + name + " contains a line break");
             }
         });
-        if (!caller.isEmpty()) {
-            field(head, AUTHORIZATION, caller);
-        }
-        if (request.body().hasRemaining() || !request.method().equals("GET")) {
-            field(
-                    head,
-                    "Content-Length",
-                    Long.toString(request.upload().map(HttpRequest.Upload::size).orElse((long)
-                            request.body().remaining())));
-        }
-        return head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
+        return headers;
     }
 
-    private static void field(StringBuilder head, String name, String value) {
-        if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0) {
-            throw new IllegalArgumentException("header " + name + " contains a line break");
-        }
-        head.append(name).append(": ").append(value).append("\r\n");
-    }
+    /** A place in the pool, which any thread may release. */
+    private final class Lease {
+        private final PoolEntry<URI, Connection> entry;
+        private final AtomicBoolean isHeld = new AtomicBoolean(true);
 
-    private Connection connection(URI node) throws NotSent {
-        if (isClosed) {
-            throw closed();
-        }
-        ConcurrentLinkedDeque<Connection> known = idle.computeIfAbsent(node, one -> new ConcurrentLinkedDeque<>());
-        Connection connection = known.pollFirst();
-        while (connection != null) {
-            long rested = connection.idleNanos(System.nanoTime());
-            if (rested < FRESH_NANOS || (rested < timeouts.idle().toNanos() && connection.isAlive())) {
-                busy.add(connection);
-                return connection;
-            }
-            connection.close();
-            connection = known.pollFirst();
-        }
-        Connection fresh = dialer.connect(node);
-        fresh.onClose(() -> busy.remove(fresh));
-        busy.add(fresh);
-        return fresh;
-    }
-
-    private void releaseConnection(URI node, Connection connection, boolean isReusable) {
-        ConcurrentLinkedDeque<Connection> known = idle.get(node);
-        if (isReusable && !isClosed && known != null) {
-            busy.remove(connection);
-            connection.markIdle(System.nanoTime());
-            known.addFirst(connection);
-            sweepLater();
-        } else {
-            connection.close();
-        }
-    }
-
-    /**
-     * Schedules closing idle connections. The most recently used one is reused first, so that the others can expire.
-     */
-    private void sweepLater() {
-        if (isSweeping.compareAndSet(false, true)) {
+        Lease(URI node) {
             try {
-                ScheduledFuture<?> unused =
-                        deadlines.schedule(this::sweep, timeouts.idle().toNanos(), TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException closed) {
-                // the client and its connections are closed
+                // the pool has no limit, so nobody waits
+                entry = pool.lease(node, null).resultNow();
+            } catch (IllegalStateException _) {
+                throw closed();
             }
         }
-    }
 
-    private void sweep() {
-        isSweeping.set(false);
-        boolean isOneLeft = false;
-        for (ConcurrentLinkedDeque<Connection> connections : idle.values()) {
-            for (Connection connection : connections) {
-                if (connection.idleNanos(System.nanoTime()) < timeouts.idle().toNanos()) {
-                    isOneLeft = true;
-                } else if (connections.remove(connection)) {
-                    connection.close();
+        Connection connection() throws NotSent {
+            Connection used = entry.getConnection();
+            if (used != null && (System.currentTimeMillis() - entry.getUpdated() < FRESH_MS || used.isAlive())) {
+                return used;
+            }
+            entry.discardConnection(CloseMode.IMMEDIATE);
+            Connection fresh = dialer.connect(entry.getRoute());
+            entry.assignConnection(fresh);
+            return fresh;
+        }
+
+        /** Closing the library's own stream would read it to its end. */
+        InputStream stream(HttpEntity entity) throws IOException {
+            return new FilterInputStream(entity.getContent()) {
+                @Override
+                public void close() {
+                    release(false);
+                }
+            };
+        }
+
+        void release(boolean isReusable) {
+            if (isHeld.getAndSet(false)) {
+                if (!isReusable) {
+                    // a pool that is closed ignores what it gets back
+                    entry.discardConnection(CloseMode.IMMEDIATE);
+                }
+                entry.updateExpiry(TimeValue.of(timeouts.idle()));
+                try {
+                    pool.release(entry, isReusable);
+                } catch (IllegalStateException _) {
+                    // the pool is being closed, with this connection
                 }
             }
-        }
-        if (isOneLeft) {
-            sweepLater();
         }
     }
 
     @Override
     public void close() {
-        isClosed = true;
         deadlines.shutdownNow();
-        busy.forEach(Connection::close);
-        idle.values().forEach(connections -> connections.forEach(Connection::close));
+        pool.close();
     }
 }
