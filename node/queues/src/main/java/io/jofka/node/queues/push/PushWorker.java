@@ -112,7 +112,7 @@ final class PushWorker {
             return;
         }
         try (WebhookClient client =
-                new WebhookClient(node.destinations(), allowed, WebhookClient.Dialer.SYSTEM, platform.clock())) {
+                new WebhookClient(node.destinations(), allowed, platform.clock())) {
             for (long pauseMs = 0; !stopped.await(pauseMs, TimeUnit.MILLISECONDS); ) {
                 client.closeIdle();
                 pauseMs = step(client);

@@ -39,7 +39,7 @@ public final class WebhookCall {
     public static Attempt test(Platform platform, Destinations destinations, PushTarget target) {
         Clock clock = platform.clock();
         try (WebhookClient client = new WebhookClient(
-                destinations, valueOrThrow(destinations.check(target.getUrl())), WebhookClient.Dialer.SYSTEM, clock)) {
+                destinations, valueOrThrow(destinations.check(target.getUrl())), clock)) {
             return post(
                             client,
                             WebhookMessage.test(target, platform.node().random().nextUuid(), clock.wallMs()),

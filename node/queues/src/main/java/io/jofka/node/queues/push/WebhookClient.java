@@ -1,205 +1,143 @@
 package io.jofka.node.queues.push;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Timeouts;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Deque;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.client5.http.ClientProtocolException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.io.DetachedSocketFactory;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.pool.PoolConcurrencyPolicy;
+import org.apache.hc.core5.ssl.SSLContexts;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
 
 /**
- * Posts to one endpoint over HTTP/1.1. Unlike the JDK's client, it connects to the very address that it has checked. It
- * follows no redirects, and reads only the status, {@code Retry-After} and the text of a failure. Thread-safe; blocks.
+ * Posts to one endpoint with Apache's minimal client, which has no proxy, redirects, retries, cookies or decompression. It
+ * connects to the very addresses that it has checked. Thread-safe; blocks.
  */
 final class WebhookClient implements AutoCloseable {
-    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final TimeValue MAX_IDLE = TimeValue.ofSeconds(4);
 
-    /** Port to the network. */
-    interface Dialer {
-        Dialer SYSTEM = new Dialer() {
-            @Override
-            public List<InetAddress> resolve(String host) throws IOException {
-                return List.of(InetAddress.getAllByName(host));
-            }
+    /** The library has a thread for each address while it connects. */
+    private static final int MAX_ADDRESSES = 16;
 
+    private final HttpHost host;
+    private final String path;
+    private final Clock clock;
+    private final PoolingHttpClientConnectionManager pool;
+    private final CloseableHttpClient client;
+
+    WebhookClient(Destinations destinations, Destinations.Endpoint endpoint, Clock clock) {
+        this(destinations, endpoint, SystemDefaultDnsResolver.INSTANCE, _ -> new Socket(Proxy.NO_PROXY), clock);
+    }
+
+    WebhookClient(
+            Destinations destinations,
+            Destinations.Endpoint endpoint,
+            DnsResolver names,
+            DetachedSocketFactory sockets,
+            Clock clock) {
+        boolean isUsualPort = endpoint.port() == (endpoint.secure() ? 443 : 80);
+        this.host = new HttpHost(endpoint.secure() ? "https" : "http", endpoint.host(), isUsualPort ? -1 : endpoint.port());
+        this.path = endpoint.pathAndQuery();
+        this.clock = clock;
+        this.pool = PoolingHttpClientConnectionManagerBuilder.create()
+                .setDnsResolver(checked(names, endpoint.host(), destinations.of(endpoint)))
+                .setDetachedSocketFactory(sockets)
+                .setHappyEyeballsEnabled(true)
+                .setTlsSocketStrategy(new DefaultClientTlsStrategy(SSLContexts.createSystemDefault()))
+                .setConnectionFactory(WebhookResponseParser.CONNECTIONS)
+                .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX)
+                .setMaxConnPerRoute(Integer.MAX_VALUE)
+                .setDefaultConnectionConfig(ConnectionConfig.custom()
+                        .setSocketTimeout(Timeout.DISABLED)
+                        // servers close idle connections at any time, and a request that meets this uses up an attempt
+                        .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS)
+                        .build())
+                .build();
+        this.client = HttpClients.createMinimal(pool);
+    }
+
+    /** The library also asks its resolver for literal addresses. */
+    private static DnsResolver checked(DnsResolver names, String host, Destinations destinations) {
+        return new SystemDefaultDnsResolver() {
             @Override
-            public void connect(Socket socket, InetSocketAddress address, int timeoutMs) throws IOException {
-                socket.connect(address, timeoutMs);
+            public InetAddress[] resolve(String sameHost) throws UnknownHostException {
+                InetAddress[] permitted = Arrays.stream(names.resolve(host))
+                        .filter(destinations::permits)
+                        .limit(MAX_ADDRESSES)
+                        .toArray(InetAddress[]::new);
+                if (permitted.length == 0) {
+                    throw new SecurityException("the host has no address that " + Destinations.NETWORKS + " allows");
+                }
+                return permitted;
             }
         };
-
-        List<InetAddress> resolve(String host) throws IOException;
-
-        void connect(Socket socket, InetSocketAddress address, int timeoutMs) throws IOException;
-
-        default SSLSocketFactory tls() {
-            return (SSLSocketFactory) SSLSocketFactory.getDefault();
-        }
-    }
-
-    /** @param wire the socket below TLS, which closes without blocking */
-    private record Connection(Socket wire, InputStream in, OutputStream out, long idleSinceNanos) {
-        /** Bytes that follow a response must not be taken for the next one. */
-        boolean isDrained() {
-            try {
-                return in.available() == 0 && wire.getInputStream().available() == 0;
-            } catch (IOException broken) {
-                return false;
-            }
-        }
-    }
-
-    private final Destinations destinations;
-    private final Destinations.Endpoint endpoint;
-    private final Dialer dialer;
-    private final Clock clock;
-
-    /** No more than there were requests at one time. */
-    private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
-
-    WebhookClient(Destinations destinations, Destinations.Endpoint endpoint, Dialer dialer, Clock clock) {
-        this.destinations = destinations.of(endpoint);
-        this.endpoint = endpoint;
-        this.dialer = dialer;
-        this.clock = clock;
     }
 
     /** @param timeoutMs for the whole exchange */
     WebhookResponse post(Map<String, String> headers, ByteBuffer body, int timeoutMs) throws IOException {
-        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        closeIdle();
-        Connection used = idle.pollFirst();
-        if (used != null && !used.isDrained()) {
-            close(used.wire);
-        } else if (used != null) {
-            try {
-                return exchange(used, headers, body, deadlineNanos);
-            } catch (EOFException | SocketException | SSLException closedMeanwhile) {
-                // servers close idle connections at any time; the request has the same id if it did arrive
-            }
-        }
-        return exchange(connect(deadlineNanos), headers, body, deadlineNanos);
-    }
-
-    private Connection connect(long deadlineNanos) throws IOException {
-        List<InetAddress> addresses = dialer.resolve(endpoint.host()).stream()
-                .filter(destinations::permits)
-                .toList();
-        IOException failure = new IOException("the host has no address that " + Destinations.NETWORKS + " allows");
-        for (int i = 0; i < addresses.size(); i++) {
-            Socket wire = new Socket(Proxy.NO_PROXY);
-            try {
-                long shareMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos()) / (addresses.size() - i);
-                dialer.connect(
-                        wire, new InetSocketAddress(addresses.get(i), endpoint.port()), (int) Math.max(1, shareMs));
-                wire.setTcpNoDelay(true);
-                Socket socket = endpoint.secure() ? encrypted(wire) : wire;
-                return new Connection(
-                        wire,
-                        new BufferedInputStream(socket.getInputStream()),
-                        new BufferedOutputStream(socket.getOutputStream()),
-                        0);
-            } catch (IOException unreachable) {
-                close(wire);
-                failure = unreachable;
-            }
-        }
-        throw failure;
-    }
-
-    /** The handshake follows with the first write, within the time limit. */
-    private Socket encrypted(Socket wire) throws IOException {
-        String host = endpoint.host().replace("[", "").replace("]", "");
-        SSLSocket socket = (SSLSocket) dialer.tls().createSocket(wire, host, endpoint.port(), true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
-        return socket;
-    }
-
-    private WebhookResponse exchange(
-            Connection connection, Map<String, String> headers, ByteBuffer body, long deadlineNanos)
-            throws IOException {
-        Future<?> timeout = Timeouts.after(deadlineNanos - clock.nanos(), () -> close(connection.wire));
-        boolean reusable = false;
+        HttpPost post = new HttpPost(host.toURI() + path);
+        headers.forEach(post::addHeader);
+        byte[] bytes = new byte[body.remaining()];
+        body.get(body.position(), bytes);
+        post.setEntity(new ByteArrayEntity(bytes, null));
+        // A cancelled request would go on to the next address. The interrupt of a virtual thread ends that too.
+        FutureTask<WebhookResponse> response =
+                new FutureTask<>(() -> WebhookResponse.read(client.executeOpen(host, post, null), clock.wallMs()));
+        Thread thread = Thread.startVirtualThread(response);
+        Future<?> timeout = Timeouts.after(TimeUnit.MILLISECONDS.toNanos(timeoutMs), () -> {
+            post.cancel();
+            thread.interrupt();
+        });
         try {
-            connection.out.write(head(headers, body.remaining()));
-            byte[] bytes = new byte[body.remaining()];
-            body.get(body.position(), bytes);
-            connection.out.write(bytes);
-            connection.out.flush();
-            WebhookResponse response =
-                    WebhookResponse.read(connection.in, clock.wallMs(), connection.idleSinceNanos != 0);
-            reusable = response.keepsConnection() && connection.isDrained();
-            return response;
-        } catch (IOException failure) {
-            throw clock.nanos() - deadlineNanos >= 0 ? new SocketTimeoutException("no response in time") : failure;
+            return Uninterruptibles.getUninterruptibly(response);
+        } catch (ExecutionException failed) {
+            throw switch (failed.getCause()) {
+                case Throwable _ when post.isCancelled() -> new SocketTimeoutException("no response in time");
+                // its message quotes the response, which users must not see
+                case ClientProtocolException _ -> new IOException("the response is not HTTP/1.1");
+                case IOException broken -> broken;
+                case Throwable other -> new IOException(other.getMessage(), other);
+            };
         } finally {
-            if (timeout.cancel(false) && reusable) {
-                idle.addFirst(new Connection(connection.wire, connection.in, connection.out, clock.nanos()));
-            } else {
-                close(connection.wire);
-            }
+            timeout.cancel(false);
+            // closes the connection unless the whole response was read
+            post.cancel();
         }
-    }
-
-    private byte[] head(Map<String, String> headers, int length) {
-        boolean usualPort = endpoint.port() == (endpoint.secure() ? 443 : 80);
-        StringBuilder head = new StringBuilder("POST ")
-                .append(endpoint.pathAndQuery())
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(endpoint.host())
-                .append(usualPort ? "" : ":" + endpoint.port())
-                .append("\r\nContent-Length: ")
-                .append(length)
-                .append("\r\n");
-        headers.forEach(
-                (name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-        return head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Closes the connections that have not been used for some seconds. */
     void closeIdle() {
-        for (Connection last = idle.peekLast();
-                last != null && clock.nanos() - last.idleSinceNanos > MAX_IDLE_NANOS;
-                last = idle.peekLast()) {
-            if (idle.removeLastOccurrence(last)) {
-                close(last.wire);
-            }
-        }
-    }
-
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException alreadyBroken) {
-            // nothing is left to release
-        }
+        pool.closeIdle(MAX_IDLE);
     }
 
     /** Call after the last request. */
     @Override
     public void close() {
-        idle.forEach(connection -> close(connection.wire));
+        pool.close();
     }
 }
