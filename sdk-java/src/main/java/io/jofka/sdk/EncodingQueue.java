@@ -75,7 +75,7 @@ final class EncodingQueue {
             added++;
             if (!isRunning) {
                 isRunning = true;
-                Threads.cheap("jofka-encode", this::run).start();
+                Threads.virtual("jofka-encode", this::run).start();
             }
         } finally {
             lock.unlock();

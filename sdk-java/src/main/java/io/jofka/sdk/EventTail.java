@@ -62,7 +62,7 @@ final class EventTail<K, V> implements Tail<K, V> {
         this.config = config;
         this.reader = reader;
         this.cursor = config.cursor();
-        this.follower = Threads.cheap("jofka-tail", this::follow);
+        this.follower = Threads.virtual("jofka-tail", this::follow);
         follower.start();
     }
 

@@ -57,7 +57,7 @@ final class SchemaConversions {
         }
         long age = System.nanoTime() - known.atNanos();
         if (age > MAX_AGE_NANOS / 2 && age < MAX_AGE_NANOS && refreshing.add(topic)) {
-            Threads.cheapExecutor("jofka-schemas").execute(() -> refresh(topic));
+            Threads.virtualExecutor("jofka-schemas").execute(() -> refresh(topic));
         }
         return age < MAX_AGE_NANOS;
     }

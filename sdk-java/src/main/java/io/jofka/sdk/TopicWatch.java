@@ -37,7 +37,7 @@ final class TopicWatch {
     void checkIfDue() {
         if (!isChecking && System.nanoTime() - nextNanos >= 0 && nodes.outage().isEmpty()) {
             isChecking = true;
-            Threads.cheap("jofka-topics", this::checkAll).start();
+            Threads.virtual("jofka-topics", this::checkAll).start();
         }
     }
 

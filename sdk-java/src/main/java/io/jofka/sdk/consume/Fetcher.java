@@ -239,7 +239,7 @@ public final class Fetcher implements AutoCloseable {
             for (int from = 0; from < fetches.size(); from += MAX_POSITIONS) {
                 List<InFlightFetch> batch = fetches.subList(from, Math.min(fetches.size(), from + MAX_POSITIONS));
                 running.merge(lane, 1, Integer::sum);
-                Thread thread = Threads.cheap("jofka-fetch", () -> fetchOrBreak(lane, batch));
+                Thread thread = Threads.virtual("jofka-fetch", () -> fetchOrBreak(lane, batch));
                 fetching.add(thread);
                 thread.start();
             }

@@ -67,7 +67,7 @@ public final class LagGauges {
             lookups.interrupt();
             lookups = null;
         } else if (!removals.isEmpty() && lookups == null) {
-            lookups = Threads.cheap("jofka-lag", this::lookUpEnds);
+            lookups = Threads.virtual("jofka-lag", this::lookUpEnds);
             lookups.start();
         }
     }

@@ -47,7 +47,7 @@ public final class Nodes implements AutoCloseable {
         this.timeout = timeout;
         this.transport = transport;
         this.addresses =
-                new ClusterAddresses(transport, bootstrap, Threads.cheapExecutor("jofka-probe"), System::nanoTime);
+                new ClusterAddresses(transport, bootstrap, Threads.virtualExecutor("jofka-probe"), System::nanoTime);
     }
 
     /** A way to send a request to a node. */

@@ -113,7 +113,7 @@ public final class TopicLeaders {
         if (lookingUp.putIfAbsent(topic, done) == null) {
             CompletableFuture.delayedExecutor(REFRESH_WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> done.complete(false));
-            Threads.cheapExecutor("jofka-topics").execute(() -> {
+            Threads.virtualExecutor("jofka-topics").execute(() -> {
                 try {
                     lookUp(topic);
                 } catch (ProblemException e) {

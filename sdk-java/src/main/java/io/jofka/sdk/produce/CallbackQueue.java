@@ -51,7 +51,7 @@ public final class CallbackQueue {
     }
 
     private synchronized void startRunner() {
-        Thread thread = Threads.cheap("jofka-receipts", this::run);
+        Thread thread = Threads.virtual("jofka-receipts", this::run);
         runner = thread;
         thread.start();
     }

@@ -53,7 +53,7 @@ final class PartitionSender implements Runnable {
             appended++;
             isOpen = true;
             if (runner == null) {
-                runner = Threads.cheap("jofka-lane", this);
+                runner = Threads.virtual("jofka-lane", this);
                 runner.start();
             } else if (startedBatch) {
                 changed.signal();

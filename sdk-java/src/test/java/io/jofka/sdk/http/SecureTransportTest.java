@@ -76,7 +76,7 @@ class SecureTransportTest {
         assertThat("keytool", exit, is(0));
         context = context(keys);
         server = context.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        Threads.cheapExecutor("test").execute(SecureTransportTest::serve);
+        Threads.virtualExecutor("test").execute(SecureTransportTest::serve);
     }
 
     private static SSLContext context(Path file) throws GeneralSecurityException, IOException {
@@ -135,7 +135,7 @@ class SecureTransportTest {
         SocketTransport transport = new SocketTransport(TIME, context, () -> "");
         try (ServerSocket slow =
                 context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Threads.cheapExecutor("test").execute(() -> {
+            Threads.virtualExecutor("test").execute(() -> {
                 try (SSLSocket socket = (SSLSocket) slow.accept()) {
                     transport.close();
                     socket.startHandshake();
@@ -159,7 +159,7 @@ class SecureTransportTest {
                 ServerSocket stuck =
                         context.getServerSocketFactory().createServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < 2; i++) {
-                Threads.cheapExecutor("test").execute(() -> {
+                Threads.virtualExecutor("test").execute(() -> {
                     try (SSLSocket socket = (SSLSocket) stuck.accept()) {
                         socket.startHandshake();
                         done.await();

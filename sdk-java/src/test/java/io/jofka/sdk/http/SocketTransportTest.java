@@ -52,7 +52,7 @@ class SocketTransportTest {
     @BeforeEach
     void listen() throws IOException {
         server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        acceptor = Threads.cheap("acceptor", this::accept);
+        acceptor = Threads.virtual("acceptor", this::accept);
         acceptor.start();
     }
 
@@ -67,7 +67,7 @@ class SocketTransportTest {
             while (true) {
                 Socket socket = server.accept();
                 connections.incrementAndGet();
-                Threads.cheapExecutor("test").execute(() -> serve(socket));
+                Threads.virtualExecutor("test").execute(() -> serve(socket));
             }
         } catch (IOException closed) {
             // the test is over
@@ -265,7 +265,7 @@ class SocketTransportTest {
                 deadlines)) {
             FutureTask<HttpResponse> slow = new FutureTask<>(
                     () -> late.exchange(address(), HttpRequest.get("/slow").timeout(Duration.ofMillis(1))));
-            Threads.cheapExecutor("test").execute(slow);
+            Threads.virtualExecutor("test").execute(slow);
             requests.take();
             while (!deadlines.getQueue().isEmpty() && !Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(1_000_000);
@@ -317,7 +317,7 @@ class SocketTransportTest {
         try (SocketTransport tidy =
                 transport(InetAddress::getAllByName, Duration.ofSeconds(30), Duration.ofMillis(50))) {
             for (int i = 0; i < 3; i++) {
-                Threads.cheapExecutor("test").execute(() -> {
+                Threads.virtualExecutor("test").execute(() -> {
                     try {
                         tidy.exchange(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20)));
                     } catch (IOException | InterruptedException e) {
