@@ -50,7 +50,7 @@ final class ClusterAddresses {
         this.given = List.copyOf(given);
         this.probes = probes;
         this.nanos = nanos;
-        this.preferred = given.get(0);
+        this.preferred = given.getFirst();
     }
 
     /** The given addresses come first. */
@@ -67,7 +67,7 @@ final class ClusterAddresses {
     /** The same address until it fails. */
     URI any() {
         URI address = preferred;
-        return given.contains(address) || usable().contains(address) ? address : given.get(0);
+        return given.contains(address) || usable().contains(address) ? address : given.getFirst();
     }
 
     /** The address of this node or, while it is not trusted, that of one which forwards to it. */
@@ -150,7 +150,7 @@ final class ClusterAddresses {
         String host = endpoint.host();
         String written = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
         try {
-            return Optional.of(new URI(given.get(0).getScheme() + "://" + written + ":" + endpoint.port()))
+            return Optional.of(new URI(given.getFirst().getScheme() + "://" + written + ":" + endpoint.port()))
                     .filter(address -> address.getHost() != null);
         } catch (URISyntaxException e) {
             return Optional.empty();

@@ -67,7 +67,7 @@ public final class Nodes implements AutoCloseable {
 
     /** Like {@link #call}, but makes no further attempt once the caller has no use for one. */
     public HttpResponse callWhile(HttpRequest request, BooleanSupplier isWanted) {
-        return call(request, transport::exchange, response -> response, problem -> false, isWanted);
+        return call(request, transport::exchange, response -> response, _ -> false, isWanted);
     }
 
     /** Like {@link #call}, but also returns the error responses that the caller expects. */
@@ -77,7 +77,7 @@ public final class Nodes implements AutoCloseable {
 
     /** Like {@link #call}, but returns the body as a stream, which the caller must close. */
     public InputStream open(HttpRequest request) {
-        return call(request, transport::open, Transport.Streamed::response, problem -> false, () -> true).stream();
+        return call(request, transport::open, Transport.Streamed::response, _ -> false, () -> true).stream();
     }
 
     private interface ResponseExtractor<T> {

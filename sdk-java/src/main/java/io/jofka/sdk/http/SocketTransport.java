@@ -2,6 +2,7 @@ package io.jofka.sdk.http;
 
 import io.jofka.sdk.runtime.Threads;
 import io.jofka.sdk.runtime.Timeouts;
+import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -173,7 +174,12 @@ public final class SocketTransport implements Transport {
     private static byte[] body(HttpEntity entity) throws IOException {
         long size = entity.getContentLength();
         if (size < 0) {
-            return entity.getContent().readAllBytes();
+            byte[] body = entity.getContent().readAllBytes();
+            if (body.length == 0 && !entity.isChunked()) {
+                // the library takes the end of the connection for the end of the headers
+                throw new EOFException("the connection was closed within the response");
+            }
+            return body;
         } else if (size > MAX_BODY_BYTES) {
             throw new IOException("invalid response size: " + size + " bytes");
         }

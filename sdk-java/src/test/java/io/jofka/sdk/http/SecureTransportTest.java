@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -128,6 +131,28 @@ class SecureTransportTest {
     @Test
     void aTrustedNodeIsAsked() throws Exception {
         assertThat(new String(get(context, "localhost").body(), StandardCharsets.US_ASCII), is("ok"));
+    }
+
+    @Test
+    void theProxyOfTheJvmOpensATunnel() throws Exception {
+        URI node = URI.create("https://localhost:" + server.getLocalPort());
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var _ = new JvmProxy(node, proxy)) {
+            CompletableFuture<String> asked = new CompletableFuture<>();
+            Threads.virtualExecutor("test").execute(() -> {
+                try (Socket client = proxy.accept();
+                        Socket target = new Socket(server.getInetAddress(), server.getLocalPort())) {
+                    asked.complete(new Scanner(client.getInputStream(), StandardCharsets.US_ASCII).useDelimiter("\r\n\r\n").next());
+                    client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    Threads.virtualExecutor("test").execute(new FutureTask<>(() -> target.getInputStream().transferTo(client.getOutputStream())));
+                    client.getInputStream().transferTo(target.getOutputStream());
+                } catch (IOException gone) {
+                    // the client has closed the connection
+                }
+            });
+            assertThat(get(context, "localhost").text(), is("ok"));
+            assertThat(asked.getNow(""), containsString("CONNECT " + node.getAuthority()));
+        }
     }
 
     @Test

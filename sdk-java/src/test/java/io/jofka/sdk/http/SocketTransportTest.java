@@ -3,6 +3,7 @@ package io.jofka.sdk.http;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,6 +13,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.SocketException;
+import java.util.concurrent.ExecutionException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,7 +78,7 @@ class SocketTransportTest {
         }
     }
 
-    /** Answers each request with the next text; an empty one is no answer, "close" ends the connection. */
+    /** Answers each request with the next text; an empty one is no answer, and "close" at its end ends the connection. */
     private void serve(Socket socket) {
         try (socket) {
             BufferedReader in =
@@ -92,10 +96,10 @@ class SocketTransportTest {
                     return;
                 }
                 String response = responses.take();
-                if (response.equals("close")) {
+                socket.getOutputStream().write(response.replaceFirst("close\\z", "").getBytes(StandardCharsets.ISO_8859_1));
+                if (response.endsWith("close")) {
                     return;
                 }
-                socket.getOutputStream().write(response.getBytes(StandardCharsets.ISO_8859_1));
                 line = in.readLine();
             }
         } catch (IOException | InterruptedException over) {
@@ -188,13 +192,91 @@ class SocketTransportTest {
 
     @Test
     void aBrokenAnswerIsNoAnswer() {
-        for (String broken : List.of("close", "HTTP/1.1 200 OK\r\nContent-Le", "nonsense\r\n\r\n")) {
+        for (String broken : List.of("close", "HTTP/1.1 200 OK\r\nclose", SMALL.replace("ok", "oclose"), "HTTP/1.1 200 OK\r\nContent-Le", "nonsense\r\n\r\n")) {
             responses.add(broken);
             IOException failure = assertThrows(
                     IOException.class,
                     () -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofMillis(200))));
             assertThat("the node has seen it", failure instanceof NotSent, is(false));
         }
+    }
+
+    @Test
+    void aRequestIsNeverRepeated() throws Exception {
+        get(SMALL);
+        assertThat(assertThrows(IOException.class, () -> get("close")) instanceof NotSent, is(false));
+        assertThat(get("HTTP/1.1 503 No\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n").status(), is(503));
+        assertThat(requests.size(), is(3));
+    }
+
+    @Test
+    void theRejectionOfALargeUploadIsRead() throws Exception {
+        HttpRequest.Upload endless = new HttpRequest.Upload() {
+            @Override
+            public long size() {
+                return Long.MAX_VALUE;
+            }
+
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                while (true) {
+                    out.write(new byte[1000]);
+                }
+            }
+        };
+        responses.add("HTTP/1.1 413 Too Large\r\nContent-Length: 2\r\n\r\nnoclose");
+        assertThat(text(transport.exchange(address(), HttpRequest.of("POST", "/").body("text/plain", endless))), is("no"));
+        assertThat(text(get(SMALL)), is("ok"));
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLongPollEndsWithAnInterruptOrWithTheClient() throws Exception {
+        FutureTask<HttpResponse> interrupted = longPoll();
+        Thread thread = Thread.startVirtualThread(interrupted);
+        requests.take();
+        thread.interrupt();
+        assertThat(assertThrows(ExecutionException.class, interrupted::get).getCause(), instanceOf(InterruptedException.class));
+        FutureTask<HttpResponse> closed = longPoll();
+        Threads.platform("test", closed).start();
+        requests.take();
+        transport.close();
+        assertThat(assertThrows(ExecutionException.class, closed::get).getCause(), instanceOf(SocketException.class));
+        assertThrows(IllegalStateException.class, () -> get(SMALL));
+    }
+
+    private FutureTask<HttpResponse> longPoll() {
+        return new FutureTask<>(() -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofDays(1))));
+    }
+
+    @Test
+    void aPlatformThreadThatWasInterruptedCanStillSendARequest() throws Exception {
+        FutureTask<HttpResponse> last = new FutureTask<>(() -> {
+            Thread.currentThread().interrupt();
+            return get(SMALL);
+        });
+        Threads.platform("test", last).start();
+        assertThat(text(last.get()), is("ok"));
+    }
+
+    @Test
+    @Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aStreamIsClosedWithoutReadingItToItsEnd() throws Exception {
+        responses.add("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n");
+        try (InputStream stream = transport.open(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20))).stream()) {
+            assertThat(stream.read(), is((int) 'a'));
+        }
+        ended.acquire();
+    }
+
+    @Test
+    void theProxyOfTheJvmGetsTheWholeUrl() throws Exception {
+        URI node = URI.create("http://node.invalid:8080/jofka");
+        responses.add(SMALL);
+        try (var _ = new JvmProxy(node, server)) {
+            assertThat(text(transport.exchange(node, HttpRequest.get("/x").timeout(Duration.ofSeconds(20)))), is("ok"));
+        }
+        assertThat(requests.take(), containsString("GET " + node + "/x HTTP/1.1\nHost: node.invalid:8080\n"));
     }
 
     @Test
@@ -267,7 +349,8 @@ class SocketTransportTest {
                     () -> late.exchange(address(), HttpRequest.get("/slow").timeout(Duration.ofMillis(1))));
             Threads.virtualExecutor("test").execute(slow);
             requests.take();
-            while (!deadlines.getQueue().isEmpty() && !Thread.currentThread().isInterrupted()) {
+            // the task that closes idle connections stays
+            while (deadlines.getQueue().size() > 1 && !Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(1_000_000);
             }
             begun.complete(true);
