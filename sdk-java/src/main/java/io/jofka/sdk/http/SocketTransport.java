@@ -199,7 +199,10 @@ public final class SocketTransport implements Transport {
 
     /** At first, a gateway without a route means a wrong address. Later it is an outage, as when a tunnel is offline. */
     private HttpResponse response(ClassicHttpResponse head, byte[] body, String caller) throws IOException {
-        HttpResponse response = new HttpResponse(head.getCode(), name -> Optional.ofNullable(head.getFirstHeader(name)).map(Header::getValue), body);
+        HttpResponse response = new HttpResponse(
+                head.getCode(),
+                name -> Optional.ofNullable(head.getFirstHeader(name)).map(Header::getValue),
+                body);
         boolean isOfGateway = response.isOfGateway();
         if (!hasReachedNode && !isOfGateway && response.isOk()) {
             hasReachedNode = true;

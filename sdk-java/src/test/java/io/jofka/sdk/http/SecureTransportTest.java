@@ -142,9 +142,13 @@ class SecureTransportTest {
             Threads.virtualExecutor("test").execute(() -> {
                 try (Socket client = proxy.accept();
                         Socket target = new Socket(server.getInetAddress(), server.getLocalPort())) {
-                    asked.complete(new Scanner(client.getInputStream(), StandardCharsets.US_ASCII).useDelimiter("\r\n\r\n").next());
+                    asked.complete(new Scanner(client.getInputStream(), StandardCharsets.US_ASCII)
+                            .useDelimiter("\r\n\r\n")
+                            .next());
                     client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                    Threads.virtualExecutor("test").execute(new FutureTask<>(() -> target.getInputStream().transferTo(client.getOutputStream())));
+                    Threads.virtualExecutor("test")
+                            .execute(new FutureTask<>(
+                                    () -> target.getInputStream().transferTo(client.getOutputStream())));
                     client.getInputStream().transferTo(target.getOutputStream());
                 } catch (IOException gone) {
                     // the client has closed the connection

@@ -14,13 +14,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.net.SocketException;
-import java.util.concurrent.ExecutionException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -96,7 +96,8 @@ class SocketTransportTest {
                     return;
                 }
                 String response = responses.take();
-                socket.getOutputStream().write(response.replaceFirst("close\\z", "").getBytes(StandardCharsets.ISO_8859_1));
+                socket.getOutputStream()
+                        .write(response.replaceFirst("close\\z", "").getBytes(StandardCharsets.ISO_8859_1));
                 if (response.endsWith("close")) {
                     return;
                 }
@@ -192,7 +193,12 @@ class SocketTransportTest {
 
     @Test
     void aBrokenAnswerIsNoAnswer() {
-        for (String broken : List.of("close", "HTTP/1.1 200 OK\r\nclose", SMALL.replace("ok", "oclose"), "HTTP/1.1 200 OK\r\nContent-Le", "nonsense\r\n\r\n")) {
+        for (String broken : List.of(
+                "close",
+                "HTTP/1.1 200 OK\r\nclose",
+                SMALL.replace("ok", "oclose"),
+                "HTTP/1.1 200 OK\r\nContent-Le",
+                "nonsense\r\n\r\n")) {
             responses.add(broken);
             IOException failure = assertThrows(
                     IOException.class,
@@ -205,7 +211,10 @@ class SocketTransportTest {
     void aRequestIsNeverRepeated() throws Exception {
         get(SMALL);
         assertThat(assertThrows(IOException.class, () -> get("close")) instanceof NotSent, is(false));
-        assertThat(get("HTTP/1.1 503 No\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n").status(), is(503));
+        assertThat(
+                get("HTTP/1.1 503 No\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n")
+                        .status(),
+                is(503));
         assertThat(requests.size(), is(3));
     }
 
@@ -225,7 +234,8 @@ class SocketTransportTest {
             }
         };
         responses.add("HTTP/1.1 413 Too Large\r\nContent-Length: 2\r\n\r\nnoclose");
-        assertThat(text(transport.exchange(address(), HttpRequest.of("POST", "/").body("text/plain", endless))), is("no"));
+        assertThat(
+                text(transport.exchange(address(), HttpRequest.of("POST", "/").body("text/plain", endless))), is("no"));
         assertThat(text(get(SMALL)), is("ok"));
     }
 
@@ -236,7 +246,9 @@ class SocketTransportTest {
         Thread thread = Thread.startVirtualThread(interrupted);
         requests.take();
         thread.interrupt();
-        assertThat(assertThrows(ExecutionException.class, interrupted::get).getCause(), instanceOf(InterruptedException.class));
+        assertThat(
+                assertThrows(ExecutionException.class, interrupted::get).getCause(),
+                instanceOf(InterruptedException.class));
         FutureTask<HttpResponse> closed = longPoll();
         Threads.platform("test", closed).start();
         requests.take();
@@ -246,7 +258,8 @@ class SocketTransportTest {
     }
 
     private FutureTask<HttpResponse> longPoll() {
-        return new FutureTask<>(() -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofDays(1))));
+        return new FutureTask<>(
+                () -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofDays(1))));
     }
 
     @Test
@@ -263,7 +276,8 @@ class SocketTransportTest {
     @Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aStreamIsClosedWithoutReadingItToItsEnd() throws Exception {
         responses.add("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n");
-        try (InputStream stream = transport.open(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20))).stream()) {
+        try (InputStream stream =
+                transport.open(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20))).stream()) {
             assertThat(stream.read(), is((int) 'a'));
         }
         ended.acquire();

@@ -111,8 +111,7 @@ final class PushWorker {
             obstacle = node.destinations().problem(target.getUrl()).orElseThrow();
             return;
         }
-        try (WebhookClient client =
-                new WebhookClient(node.destinations(), allowed, platform.clock())) {
+        try (WebhookClient client = new WebhookClient(node.destinations(), allowed, platform.clock())) {
             for (long pauseMs = 0; !stopped.await(pauseMs, TimeUnit.MILLISECONDS); ) {
                 client.closeIdle();
                 pauseMs = step(client);

@@ -38,8 +38,8 @@ public final class WebhookCall {
     /** Posts a signed message that belongs to no record. Blocks; throws a problem if this node does not allow the URL. */
     public static Attempt test(Platform platform, Destinations destinations, PushTarget target) {
         Clock clock = platform.clock();
-        try (WebhookClient client = new WebhookClient(
-                destinations, valueOrThrow(destinations.check(target.getUrl())), clock)) {
+        try (WebhookClient client =
+                new WebhookClient(destinations, valueOrThrow(destinations.check(target.getUrl())), clock)) {
             return post(
                             client,
                             WebhookMessage.test(target, platform.node().random().nextUuid(), clock.wallMs()),

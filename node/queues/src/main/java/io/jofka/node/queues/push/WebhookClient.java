@@ -59,7 +59,8 @@ final class WebhookClient implements AutoCloseable {
             DetachedSocketFactory sockets,
             Clock clock) {
         boolean isUsualPort = endpoint.port() == (endpoint.secure() ? 443 : 80);
-        this.host = new HttpHost(endpoint.secure() ? "https" : "http", endpoint.host(), isUsualPort ? -1 : endpoint.port());
+        this.host =
+                new HttpHost(endpoint.secure() ? "https" : "http", endpoint.host(), isUsualPort ? -1 : endpoint.port());
         this.path = endpoint.pathAndQuery();
         this.clock = clock;
         this.pool = PoolingHttpClientConnectionManagerBuilder.create()

@@ -26,7 +26,8 @@ record WebhookResponse(int status, long retryAfterMs, String body) {
     /** Reads the body of a success only so that its connection can be used again. */
     static WebhookResponse read(ClassicHttpResponse response, long nowMs) {
         boolean isSuccess = response.getCode() / 100 == 2;
-        boolean isWanted = !isSuccess || DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, response, HttpCoreContext.create());
+        boolean isWanted = !isSuccess
+                || DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, response, HttpCoreContext.create());
         HttpEntity entity = response.getEntity();
         ByteArrayOutputStream body = new ByteArrayOutputStream(0);
         if (isWanted && entity != null && entity.getContentLength() <= MAX_BODY_BYTES) {

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class WebhookResponseParser extends LenientHttpResponseParser {
     /** The number of headers here is that of the trailers of a body. */
     static final ManagedHttpClientConnectionFactory CONNECTIONS = new ManagedHttpClientConnectionFactory(
-            Http1Config.custom().setBufferSize(8 << 10).setMaxLineLength(16 << 10).setMaxHeaderCount(8).build(),
+            Http1Config.custom()
+                    .setBufferSize(8 << 10)
+                    .setMaxLineLength(16 << 10)
+                    .setMaxHeaderCount(8)
+                    .build(),
             null,
             _ -> new WebhookResponseParser());
 
@@ -25,11 +29,16 @@ final class WebhookResponseParser extends LenientHttpResponseParser {
     private boolean followsInterim;
 
     private WebhookResponseParser() {
-        super(Http1Config.custom().setMaxLineLength(16 << 10).setMaxHeaderCount(200).setMaxEmptyLineCount(200).build());
+        super(Http1Config.custom()
+                .setMaxLineLength(16 << 10)
+                .setMaxHeaderCount(200)
+                .setMaxEmptyLineCount(200)
+                .build());
     }
 
     @Override
-    public @Nullable ClassicHttpResponse parse(SessionInputBuffer buffer, InputStream in) throws IOException, HttpException {
+    public @Nullable ClassicHttpResponse parse(SessionInputBuffer buffer, InputStream in)
+            throws IOException, HttpException {
         if (!followsInterim) {
             // these bytes have arrived before the request was sent
             int _ = buffer.read(new byte[buffer.length()], InputStream.nullInputStream());

@@ -72,9 +72,11 @@ class WebhookClientTest {
     private void serve() {
         try (Socket socket = server.accept()) {
             connections.incrementAndGet();
-            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
             for (String first = in.readLine(); first != null; first = in.readLine()) {
-                requests.add(first + "|" + in.lines().takeWhile(line -> !line.isEmpty()).collect(Collectors.joining("|")));
+                requests.add(first + "|"
+                        + in.lines().takeWhile(line -> !line.isEmpty()).collect(Collectors.joining("|")));
                 String response = responses.take();
                 String[] parts = response.replace("|", "\r\n").replace("$", "").split("\\*", -1);
                 socket.getOutputStream().write(parts[0].getBytes(StandardCharsets.US_ASCII));
@@ -98,7 +100,8 @@ class WebhookClientTest {
     }
 
     private String failure(String response) {
-        return String.valueOf(assertThrows(IOException.class, () -> post(response)).getMessage());
+        return String.valueOf(
+                assertThrows(IOException.class, () -> post(response)).getMessage());
     }
 
     private WebhookClient faked(Destinations destinations, String host) {
@@ -108,7 +111,9 @@ class WebhookClientTest {
                 new SystemDefaultDnsResolver() {
                     @Override
                     public InetAddress[] resolve(String name) {
-                        return resolutions.remove().stream().map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
+                        return resolutions.remove().stream()
+                                .map(InetAddress::ofLiteral)
+                                .toArray(InetAddress[]::new);
                     }
                 },
                 _ -> new Socket() {
@@ -133,7 +138,10 @@ class WebhookClientTest {
         resolutions.addAll(List.of(List.of("10.0.0.1", "203.0.113.9", "203.0.113.10"), List.of("192.168.0.1")));
         try (WebhookClient named = faked(Destinations.of("https://hooks.example.com", ""), "hooks.example.com")) {
             assertThat(failure(named, LONG_MS), is("refused"));
-            assertThat("after the name has got another address", failure(named, LONG_MS), containsString(Destinations.NETWORKS));
+            assertThat(
+                    "after the name has got another address",
+                    failure(named, LONG_MS),
+                    containsString(Destinations.NETWORKS));
         }
         assertThat(dialed, containsInAnyOrder("203.0.113.9:443", "203.0.113.10:443"));
     }
@@ -163,7 +171,9 @@ class WebhookClientTest {
     @Test
     void aConnectionIsKeptOnlyIfTheEndOfTheResponseIsKnown() throws IOException {
         assertThat(post("HTTP/1.1 100 Continue||" + OK), is(new WebhookResponse(200, 0, "")));
-        assertThat(post("HTTP/1.1 429|Transfer-Encoding: chunked|Retry-After: 3||2|ok|0||"), is(new WebhookResponse(429, 3_000, "ok")));
+        assertThat(
+                post("HTTP/1.1 429|Transfer-Encoding: chunked|Retry-After: 3||2|ok|0||"),
+                is(new WebhookResponse(429, 3_000, "ok")));
         assertThat(post("HTTP/1.1 200 OK|Content-Length: 99999999999||"), is(new WebhookResponse(200, 0, "")));
         assertThat(connections.get(), is(1));
         assertThat(post("HTTP/1.1 200 OK||").status(), is(200));
@@ -180,10 +190,17 @@ class WebhookClientTest {
 
     @Test
     void aRequestIsSentOnceAndAsItIs() throws IOException {
-        assertThat(post("HTTP/1.1 307 Elsewhere|Location: /other|Set-Cookie: a=b|Content-Length: 0||").status(), is(307));
-        assertThat(post("HTTP/1.1 503 No|Content-Encoding: gzip|Content-Length: 3||raw").body(), is("raw"));
+        assertThat(
+                post("HTTP/1.1 307 Elsewhere|Location: /other|Set-Cookie: a=b|Content-Length: 0||")
+                        .status(),
+                is(307));
+        assertThat(
+                post("HTTP/1.1 503 No|Content-Encoding: gzip|Content-Length: 3||raw")
+                        .body(),
+                is("raw"));
         assertThat(failure("$"), containsString("failed to respond"));
-        String request = "POST //a%20b?c=+ HTTP/1.1|User-Agent: Jofka|Content-Length: 0|Host: 127.0.0.1:" + server.getLocalPort() + "|Connection: keep-alive";
+        String request = "POST //a%20b?c=+ HTTP/1.1|User-Agent: Jofka|Content-Length: 0|Host: 127.0.0.1:"
+                + server.getLocalPort() + "|Connection: keep-alive";
         assertThat(requests, contains(request, request, request));
     }
 
@@ -202,8 +219,13 @@ class WebhookClientTest {
 
     @Test
     void allFormsOfDatesAreUnderstood() throws IOException {
-        for (String date : List.of("Thu, 01 Jan 2099 00:01:00 GMT", "Thursday, 01-Jan-60 00:01:00 GMT", "Thu Jan  1 00:01:00 2099")) {
-            assertThat(date, post("HTTP/1.1 503 No|Content-Length: 0|Retry-After: " + date + "||").retryAfterMs(), is(86_400_000L));
+        for (String date : List.of(
+                "Thu, 01 Jan 2099 00:01:00 GMT", "Thursday, 01-Jan-60 00:01:00 GMT", "Thu Jan  1 00:01:00 2099")) {
+            assertThat(
+                    date,
+                    post("HTTP/1.1 503 No|Content-Length: 0|Retry-After: " + date + "||")
+                            .retryAfterMs(),
+                    is(86_400_000L));
         }
     }
 
