@@ -1,20 +1,16 @@
 package io.jofka.node.queues.push;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.DnsResolver;
@@ -49,7 +45,8 @@ final class WebhookClient implements AutoCloseable {
     private final CloseableHttpClient client;
 
     WebhookClient(Destinations destinations, Destinations.Endpoint endpoint, Clock clock) {
-        this(destinations, endpoint, SystemDefaultDnsResolver.INSTANCE, _ -> new Socket(Proxy.NO_PROXY), clock);
+        // unlike a plain socket, a channel never uses the JVM's SOCKS proxy
+        this(destinations, endpoint, SystemDefaultDnsResolver.INSTANCE, _ -> SocketChannel.open().socket(), clock);
     }
 
     WebhookClient(
@@ -67,7 +64,7 @@ final class WebhookClient implements AutoCloseable {
                 .setDnsResolver(checked(names, endpoint.host(), destinations.of(endpoint)))
                 .setDetachedSocketFactory(sockets)
                 .setHappyEyeballsEnabled(true)
-                .setConnectionFactory(WebhookResponseParser.CONNECTIONS)
+                .setConnectionFactory(_ -> new WebhookConnection())
                 .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX)
                 .setMaxConnPerRoute(Integer.MAX_VALUE)
                 .setDefaultConnectionConfig(ConnectionConfig.custom()
@@ -103,28 +100,33 @@ final class WebhookClient implements AutoCloseable {
         byte[] bytes = new byte[body.remaining()];
         body.get(body.position(), bytes);
         post.setEntity(new ByteArrayEntity(bytes, null));
-        // A cancelled request would go on to the next address. The interrupt of a virtual thread ends that too.
-        FutureTask<WebhookResponse> response =
-                new FutureTask<>(() -> WebhookResponse.read(client.executeOpen(host, post, null), clock.wallMs()));
-        Thread thread = Thread.startVirtualThread(response);
+        Thread thread = Thread.currentThread();
         Future<?> timeout = Timeouts.after(TimeUnit.MILLISECONDS.toNanos(timeoutMs), () -> {
-            post.cancel();
-            thread.interrupt();
+            synchronized (post) {
+                if (post.cancel()) {
+                    // a cancelled request would still try the other addresses
+                    thread.interrupt();
+                }
+            }
         });
         try {
-            return Uninterruptibles.getUninterruptibly(response);
-        } catch (ExecutionException failed) {
-            throw switch (failed.getCause()) {
-                case Throwable _ when post.isCancelled() -> new SocketTimeoutException("no response in time");
+            return WebhookResponse.read(client.executeOpen(host, post, null), clock.wallMs());
+        } catch (IOException | RuntimeException failure) {
+            throw switch (failure) {
+                case Exception _ when post.isCancelled() -> new SocketTimeoutException("no response in time");
                 // its message quotes the response, which users must not see
                 case ClientProtocolException _ -> new IOException("the response is not HTTP/1.1");
                 case IOException broken -> broken;
-                case Throwable other -> new IOException(other.getMessage(), other);
+                default -> new IOException(failure.getMessage(), failure);
             };
         } finally {
             timeout.cancel(false);
-            // closes the connection unless the whole response was read
-            post.cancel();
+            synchronized (post) {
+                // closes the connection unless the whole response was read
+                if (!post.cancel()) {
+                    var _ = Thread.interrupted();
+                }
+            }
         }
     }
 

@@ -241,5 +241,6 @@ class WebhookClientTest {
     void theTimeoutIsForTheWholeExchange() {
         responses.add("*HTTP/1.1 102 Processing||");
         assertThat(failure(client, 100), is("no response in time"));
+        assertThat(Thread.currentThread().isInterrupted(), is(false));
     }
 }
