@@ -46,7 +46,12 @@ final class WebhookClient implements AutoCloseable {
 
     WebhookClient(Destinations destinations, Destinations.Endpoint endpoint, Clock clock) {
         // unlike a plain socket, a channel never uses the JVM's SOCKS proxy
-        this(destinations, endpoint, SystemDefaultDnsResolver.INSTANCE, _ -> SocketChannel.open().socket(), clock);
+        this(
+                destinations,
+                endpoint,
+                SystemDefaultDnsResolver.INSTANCE,
+                _ -> SocketChannel.open().socket(),
+                clock);
     }
 
     WebhookClient(
