@@ -93,7 +93,7 @@ final class Dialer {
             wire.setTcpNoDelay(true);
             wire.connect(
                     isForwarded && proxy.address() instanceof InetSocketAddress at
-                            ? new InetSocketAddress(at.getHostString(), at.getPort())
+                            ? new InetSocketAddress(names.of(at.getHostString())[0], at.getPort())
                             : address,
                     connectMs);
             Socket socket = isSecure(node) ? startTls(wire, NodeAddress.host(node), address.getPort()) : wire;
