@@ -9,6 +9,7 @@
   <description>Producer, consumer, live tail and administration over REST. Needs nothing of Kafka.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId><version>${version.jackson3}</version></dependency>

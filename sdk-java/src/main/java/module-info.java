@@ -1,6 +1,7 @@
 /** Producers, consumers, live tails and administration of a Jofka cluster over REST. */
 module io.jofka.sdk {
     requires transitive io.jofka.api;
+    requires org.apache.httpcomponents.core5.httpcore5;
     requires static transitive org.jspecify;
     requires tools.jackson.jr.ob;
     // not transitive: modules that require this one would need them to compile, even without Serde.json
