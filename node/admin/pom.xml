@@ -8,6 +8,7 @@
   <name>Jofka node: admin</name>
   <description>Manages topics, nodes, users, ACLs and quotas.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
   </dependencies>
   <profiles>

@@ -8,6 +8,7 @@
   <name>Jofka node: broker</name>
   <description>Partitions, their replication, and the coordinators of sharded topics.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-cluster</artifactId><version>${project.version}</version></dependency>
   </dependencies>
   <profiles>

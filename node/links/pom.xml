@@ -8,6 +8,7 @@
   <name>Jofka node: links</name>
   <description>Links: read-only copies of another cluster's topics, and their promotion.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
   </dependencies>

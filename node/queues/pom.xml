@@ -8,6 +8,7 @@
   <name>Jofka node: queues</name>
   <description>Queues (share groups) for REST workers, Kafka clients and webhooks.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-links</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>

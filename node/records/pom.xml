@@ -8,6 +8,7 @@
   <name>Jofka node: records</name>
   <description>Produces and reads records.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>

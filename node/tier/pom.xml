@@ -8,6 +8,7 @@
   <name>Jofka node: tier</name>
   <description>Tiered storage in an S3-compatible bucket or a folder, and restoring a cluster from it.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-queues</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-transactions</artifactId><version>${project.version}</version></dependency>
