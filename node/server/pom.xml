@@ -8,6 +8,7 @@
   <name>Jofka node: server</name>
   <description>The REST and Kafka listeners, logins and rights, and the seam for features.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-broker</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-openapi</artifactId></dependency>
     <dependency><groupId>io.helidon.microprofile.bundles</groupId><artifactId>helidon-microprofile-core</artifactId></dependency>

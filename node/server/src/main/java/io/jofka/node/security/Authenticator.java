@@ -1,5 +1,6 @@
 package io.jofka.node.security;
 
+import com.google.common.cache.Cache;
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.Login;
 import io.jofka.node.access.ScramCredential;
@@ -47,9 +48,9 @@ public final class Authenticator {
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
     /** Good passwords by fingerprint. */
-    private final ExpiringCache<String, ScramCredential> passwordCache;
+    private final Cache<String, ScramCredential> passwordCache;
 
-    private final ExpiringCache<String, Login> delegated;
+    private final Cache<String, Login> delegated;
 
     /** Accepts passwords only. */
     public Authenticator(Supplier<UserTable> users, Clock clock, RandomSource random) {
@@ -63,8 +64,8 @@ public final class Authenticator {
         this.clock = clock;
         this.random = random;
         this.limit = new LoginLimit(clock);
-        this.passwordCache = new ExpiringCache<>(clock, Duration.ofMinutes(10), MAX_KNOWN);
-        this.delegated = new ExpiringCache<>(clock, Duration.ofHours(2), MAX_DELEGATIONS);
+        this.passwordCache = Caches.expiring(clock, Duration.ofMinutes(10), MAX_KNOWN);
+        this.delegated = Caches.expiring(clock, Duration.ofHours(2), MAX_DELEGATIONS);
         this.reported = new ReportDeduplicator<>(clock);
         this.key = new SecretKeySpec(bytes(KEY_BYTES), "HmacSHA256");
     }
@@ -124,8 +125,7 @@ public final class Authenticator {
         limit.admit(user, address);
         UserTable current = users.get();
         String fingerprint = fingerprint(user, password);
-        Optional<ScramCredential> remembered = passwordCache
-                .get(fingerprint)
+        Optional<ScramCredential> remembered = Optional.ofNullable(passwordCache.getIfPresent(fingerprint))
                 .filter(good -> current.credential(user, good.mechanism()).equals(Optional.of(good)));
         Optional<ScramCredential> credential =
                 remembered.isPresent() ? remembered : verifyPassword(current, user, password);
@@ -191,8 +191,7 @@ public final class Authenticator {
 
     private Login check(String token, String mechanism) throws AuthenticationFailure {
         if (token.startsWith(DELEGATION)) {
-            return delegated
-                    .get(token)
+            return Optional.ofNullable(delegated.getIfPresent(token))
                     .filter(this::isValid)
                     .orElseThrow(() -> new AuthenticationFailure("the token has expired"));
         }

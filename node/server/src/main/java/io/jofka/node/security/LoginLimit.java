@@ -1,5 +1,6 @@
 package io.jofka.node.security;
 
+import com.google.common.cache.Cache;
 import io.jofka.api.VisibleText;
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.UserTable;
@@ -18,9 +19,9 @@ final class LoginLimit {
     private static final int MAX_ENTRIES = 20_000;
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
-    private final ExpiringCache<Source, AtomicInteger> ofUsers;
-    private final ExpiringCache<String, AtomicInteger> ofAddresses;
-    private final ExpiringCache<Source, Boolean> known;
+    private final Cache<Source, AtomicInteger> ofUsers;
+    private final Cache<String, AtomicInteger> ofAddresses;
+    private final Cache<Source, Boolean> known;
 
     private record Source(String user, String address) {
         Source {
@@ -29,15 +30,15 @@ final class LoginLimit {
     }
 
     LoginLimit(Clock clock) {
-        ofUsers = new ExpiringCache<>(clock, WINDOW, MAX_ENTRIES);
-        ofAddresses = new ExpiringCache<>(clock, WINDOW, MAX_ENTRIES);
-        known = new ExpiringCache<>(clock, Duration.ofDays(1), MAX_ENTRIES);
+        ofUsers = Caches.expiring(clock, WINDOW, MAX_ENTRIES);
+        ofAddresses = Caches.expiring(clock, WINDOW, MAX_ENTRIES);
+        known = Caches.expiring(clock, Duration.ofDays(1), MAX_ENTRIES);
     }
 
     /** Refuses an attempt whose password need not be checked. */
     synchronized void admit(String user, String address) throws AuthenticationFailure {
         Source source = new Source(user, address);
-        if (known.get(source).isPresent() ? count(ofUsers, source) >= PER_KNOWN_USER : isReached(source)) {
+        if (known.getIfPresent(source) != null ? count(ofUsers, source) >= PER_KNOWN_USER : isReached(source)) {
             throw rejection(address);
         }
     }
@@ -54,19 +55,28 @@ final class LoginLimit {
             return;
         }
         boolean wasReached = isReached(source);
-        ofUsers.getOrPut(source, new AtomicInteger()).incrementAndGet();
+        increment(ofUsers, source);
         if (wasReached) {
             throw rejection(address);
         }
-        ofAddresses.getOrPut(address, new AtomicInteger()).incrementAndGet();
+        increment(ofAddresses, address);
     }
 
     private boolean isReached(Source source) {
         return count(ofUsers, source) >= PER_USER || count(ofAddresses, source.address()) >= PER_ADDRESS;
     }
 
-    private static <K> int count(ExpiringCache<K, AtomicInteger> failures, K key) {
-        return failures.get(key).map(AtomicInteger::get).orElse(0);
+    private static <K> int count(Cache<K, AtomicInteger> failures, K key) {
+        AtomicInteger count = failures.getIfPresent(key);
+        return count == null ? 0 : count.get();
+    }
+
+    /** The window begins with the first failure. Writing the entry again would extend it. */
+    private static <K> void increment(Cache<K, AtomicInteger> failures, K key) {
+        AtomicInteger count = failures.asMap().putIfAbsent(key, new AtomicInteger(1));
+        if (count != null) {
+            count.incrementAndGet();
+        }
     }
 
     private static AuthenticationFailure rejection(String address) {

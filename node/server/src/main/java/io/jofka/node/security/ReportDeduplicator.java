@@ -1,5 +1,6 @@
 package io.jofka.node.security;
 
+import com.google.common.cache.Cache;
 import io.jofka.node.common.Clock;
 import java.time.Duration;
 
@@ -10,15 +11,14 @@ import java.time.Duration;
  * @param <E> events that are equal if one of them is enough
  */
 public final class ReportDeduplicator<E> {
-    private final ExpiringCache<E, Object> reported;
+    private final Cache<E, Boolean> reported;
 
     public ReportDeduplicator(Clock clock) {
-        reported = new ExpiringCache<>(clock, Duration.ofMinutes(10), 10_000);
+        reported = Caches.expiring(clock, Duration.ofMinutes(10), 10_000);
     }
 
     /** Whether there was none within the last minutes. */
     public boolean add(E event) {
-        Object mark = new Object();
-        return reported.getOrPut(event, mark).equals(mark);
+        return reported.asMap().putIfAbsent(event, true) == null;
     }
 }
