@@ -9,5 +9,7 @@
   <description>Keys, certificates and trust for the listeners and the network between nodes.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // the SDK is compiled later
 module io.jofka.api {
     requires static transitive org.jspecify;
+    requires static org.bouncycastle.provider;
     requires org.lz4.java;
     requires com.github.luben.zstd_jni;
     requires org.xerial.snappy;

@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.PemFile;
 import io.jofka.node.tls.CertificateIssuer;
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import io.jofka.node.tls.CertificateIssuer.Names;
@@ -20,13 +21,11 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -163,20 +162,12 @@ public final class CertificateDirectory {
 
     /** The authorities that nodes and clients accept. */
     private List<X509Certificate> trusted() throws IOException, GeneralSecurityException {
-        List<X509Certificate> all = new ArrayList<>();
-        for (Certificate each : CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(directory.resolve(TRUSTED))))) {
-            all.add((X509Certificate) each);
-        }
-        return all;
+        Path file = directory.resolve(TRUSTED);
+        return new PemFile(file.toString(), Files.readAllBytes(file)).certificates();
     }
 
-    private void trust(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
-        StringBuilder text = new StringBuilder();
-        for (X509Certificate each : authorities) {
-            text.append(pem(each));
-        }
-        write(directory.resolve(TRUSTED), text.toString().getBytes(StandardCharsets.US_ASCII));
+    private void trust(List<X509Certificate> authorities) throws IOException {
+        write(directory.resolve(TRUSTED), CertificateIssuer.pem(authorities).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Steps of a replacement. Between them, nodes and clients have to take over the files. */
@@ -267,7 +258,7 @@ public final class CertificateDirectory {
         Issued issued = new CertificateIssuer(authority()).issue(name, Names.NONE, validity(USER_DAYS));
         write(
                 file,
-                (pem("PRIVATE KEY", issued.key().getEncoded()) + pem(issued.certificate()))
+                CertificateIssuer.pem(List.of(issued.key(), issued.certificate()))
                         .getBytes(StandardCharsets.US_ASCII));
         return true;
     }
@@ -324,15 +315,6 @@ public final class CertificateDirectory {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         store.store(out, password);
         return out.toByteArray();
-    }
-
-    private static String pem(X509Certificate certificate) throws GeneralSecurityException {
-        return pem("CERTIFICATE", certificate.getEncoded());
-    }
-
-    private static String pem(String type, byte[] content) {
-        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        return "-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n";
     }
 
     private static void createDirectory(Path directory) throws IOException {

@@ -1,37 +1,47 @@
 package io.jofka.node.tls;
 
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX500NameUtil;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A certificate authority: issues X.509 certificates for nodes and users. The JDK can check certificates but has no API to issue
- * them.
+ * A certificate authority: issues X.509 certificates for nodes and users. Bouncy Castle encodes them, and the JDK's providers generate
+ * the keys and sign.
  */
-public final class CertificateIssuer {
-    private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-    private static final byte[] MAY_SIGN_CERTIFICATES = Der.bits(1, new byte[] {0x06});
-    private static final byte[] MAY_SIGN_HANDSHAKES = Der.bits(7, new byte[] {(byte) 0x80});
-    private static final byte[] SERVER = Der.oid("1.3.6.1.5.5.7.3.1");
-    private static final byte[] CLIENT = Der.oid("1.3.6.1.5.5.7.3.2");
+public record CertificateIssuer(Issued authority) {
     private static final int SERIAL_BITS = 127;
-
-    private final PrivateKey key;
-    private final X509Certificate certificate;
 
     /** A key with its certificate. */
     public record Issued(PrivateKey key, X509Certificate certificate) {}
@@ -45,41 +55,51 @@ public final class CertificateIssuer {
         public static final Names NONE = new Names(List.of(), List.of(), List.of());
     }
 
-    /** Creates an issuer from the key and certificate of an existing authority. */
-    public CertificateIssuer(Issued authority) {
-        this.key = authority.key();
-        this.certificate = authority.certificate();
-    }
-
     /** Creates an authority, which signs its own certificate. */
     public static Issued authority(String name, Validity validity) throws GeneralSecurityException {
         KeyPair pair = newKeys();
-        byte[] subject = distinguishedName(name);
-        List<byte[]> extensions = List.of(
-                critical("2.5.29.19", Der.sequence(Der.booleanTrue())),
-                critical("2.5.29.15", MAY_SIGN_CERTIFICATES),
-                extension("2.5.29.14", Der.of(Der.OCTET_STRING, keyId(pair.getPublic()))));
-        return new Issued(
-                pair.getPrivate(), sign(pair.getPrivate(), subject, subject, validity, pair.getPublic(), extensions));
+        try {
+            X509v3CertificateBuilder content = content(commonName(name), name, pair, validity)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            return new Issued(pair.getPrivate(), sign(content, pair.getPrivate()));
+        } catch (IOException | OperatorCreationException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
+        }
     }
 
     /** Creates a key and its certificate: for servers and clients if it has names, else for clients. */
     public Issued issue(String name, Names names, Validity validity) throws GeneralSecurityException {
         KeyPair pair = newKeys();
-        List<byte[]> extensions = new ArrayList<>(List.of(
-                critical("2.5.29.19", Der.sequence()),
-                critical("2.5.29.15", MAY_SIGN_HANDSHAKES),
-                extension("2.5.29.14", Der.of(Der.OCTET_STRING, keyId(pair.getPublic()))),
-                extension("2.5.29.35", Der.sequence(Der.implicitTag(0, keyId(certificate.getPublicKey()))))));
-        if (names.equals(Names.NONE)) {
-            extensions.add(extension("2.5.29.37", Der.sequence(CLIENT)));
-        } else {
-            extensions.add(extension("2.5.29.37", Der.sequence(SERVER, CLIENT)));
-            extensions.add(extension("2.5.29.17", alternativeNames(names)));
+        X509Certificate issuer = authority.certificate();
+        try {
+            // OpenSSL finds the authority by its name and key identifier, so both are copied from its certificate
+            var issuerKey = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(issuer);
+            X509v3CertificateBuilder content = content(JcaX500NameUtil.getSubject(issuer), name, pair, validity)
+                    .addExtension(Extension.authorityKeyIdentifier, false, issuerKey)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            KeyPurposeId[] purposes = {KeyPurposeId.id_kp_clientAuth};
+            if (!names.equals(Names.NONE)) {
+                purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+                content.addExtension(Extension.subjectAlternativeName, false, alternativeNames(names));
+            }
+            content.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            return new Issued(pair.getPrivate(), sign(content, authority.key()));
+        } catch (IOException | OperatorCreationException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
         }
-        byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
-        return new Issued(
-                pair.getPrivate(), sign(key, issuer, distinguishedName(name), validity, pair.getPublic(), extensions));
+    }
+
+    /** Returns keys and certificates in PEM. Keys are in PKCS #8, the only format that Kafka's clients read. */
+    public static String pem(List<?> keysAndCertificates) throws IOException {
+        StringWriter text = new StringWriter();
+        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+            for (Object each : keysAndCertificates) {
+                writer.writeObject(each instanceof PrivateKey key ? new JcaPKCS8Generator(key, null) : each);
+            }
+        }
+        return text.toString();
     }
 
     private static KeyPair newKeys() throws GeneralSecurityException {
@@ -88,52 +108,35 @@ public final class CertificateIssuer {
         return keys.generateKeyPair();
     }
 
-    private static X509Certificate sign(
-            PrivateKey signer,
-            byte[] issuer,
-            byte[] subject,
-            Validity validity,
-            PublicKey subjectKey,
-            List<byte[]> extensions)
-            throws GeneralSecurityException {
-        byte[] content = Der.sequence(
-                Der.explicitTag(0, Der.integer(BigInteger.TWO)),
-                Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE)),
-                ECDSA_WITH_SHA256,
-                issuer,
-                Der.sequence(Der.time(validity.from()), Der.time(validity.to())),
-                subject,
-                subjectKey.getEncoded(),
-                Der.explicitTag(3, Der.sequence(extensions.toArray(byte[][]::new))));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(signer);
-        signature.update(content);
-        byte[] certificate = Der.sequence(content, ECDSA_WITH_SHA256, Der.bits(0, signature.sign()));
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
+    private static X509v3CertificateBuilder content(X500Name issuer, String name, KeyPair pair, Validity validity)
+            throws GeneralSecurityException, IOException {
+        BigInteger serial = new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE);
+        var ownKey = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic());
+        return new JcaX509v3CertificateBuilder(
+                        issuer,
+                        serial,
+                        Date.from(validity.from()),
+                        Date.from(validity.to()),
+                        commonName(name),
+                        pair.getPublic())
+                .addExtension(Extension.subjectKeyIdentifier, false, ownKey);
     }
 
-    private static byte[] distinguishedName(String name) {
-        return Der.sequence(Der.of(Der.SET, Der.sequence(Der.oid("2.5.4.3"), Der.text(name))));
+    private static X509Certificate sign(X509v3CertificateBuilder content, PrivateKey signer)
+            throws GeneralSecurityException, OperatorCreationException {
+        return new JcaX509CertificateConverter()
+                .getCertificate(content.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
     }
 
-    private static byte[] alternativeNames(Names names) {
-        List<byte[]> all = new ArrayList<>();
-        names.dns().forEach(name -> all.add(Der.implicitTag(2, name.getBytes(StandardCharsets.US_ASCII))));
-        names.uris().forEach(uri -> all.add(Der.implicitTag(6, uri.getBytes(StandardCharsets.US_ASCII))));
-        names.addresses().forEach(address -> all.add(Der.implicitTag(7, address)));
-        return Der.sequence(all.toArray(byte[][]::new));
+    private static X500Name commonName(String name) {
+        return new X500NameBuilder().addRDN(BCStyle.CN, new DERUTF8String(name)).build();
     }
 
-    private static byte[] keyId(PublicKey key) throws GeneralSecurityException {
-        return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-    }
-
-    private static byte[] extension(String oid, byte[] value) {
-        return Der.sequence(Der.oid(oid), Der.of(Der.OCTET_STRING, value));
-    }
-
-    private static byte[] critical(String oid, byte[] value) {
-        return Der.sequence(Der.oid(oid), Der.booleanTrue(), Der.of(Der.OCTET_STRING, value));
+    private static GeneralNames alternativeNames(Names names) {
+        List<GeneralName> all = new ArrayList<>();
+        names.dns().forEach(name -> all.add(new GeneralName(GeneralName.dNSName, name)));
+        names.uris().forEach(uri -> all.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri)));
+        names.addresses().forEach(bytes -> all.add(new GeneralName(GeneralName.iPAddress, new DEROctetString(bytes))));
+        return new GeneralNames(all.toArray(GeneralName[]::new));
     }
 }

@@ -1,5 +1,7 @@
 package io.jofka.node.tls;
 
+import io.jofka.api.PemFile;
+import io.jofka.api.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -14,7 +16,6 @@ import java.security.interfaces.RSAKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +46,9 @@ public final class KeyFiles {
     /** @param files contents by name, without those that do not exist */
     public static NodeKeys read(Map<String, byte[]> files, Instant now) throws BadKeys {
         try {
-            Map<String, byte[]> filled = new HashMap<>(files);
-            // secrets of Kubernetes often have an empty ca.crt
-            filled.entrySet()
-                    .removeIf(file -> file.getKey().equals(AUTHORITIES)
-                            && Pem.text(file.getValue()).isBlank());
-            return readAndValidate(filled, now);
+            return readAndValidate(files, now);
+        } catch (GeneralSecurityException e) {
+            throw new BadKeys(String.valueOf(e.getMessage()));
         } catch (RuntimeException damaged) {
             // some parsers throw unchecked exceptions for malformed keys or certificates
             throw new BadKeys("the keys or certificates are damaged: " + damaged.getMessage());
@@ -64,10 +62,15 @@ public final class KeyFiles {
 
     /** Trusts only the authorities in a file. */
     public static X509ExtendedTrustManager trustManager(String file, byte[] content) throws BadKeys {
-        return ReloadableKeys.trustManager(Pem.certificates(file, content));
+        try {
+            return ReloadableKeys.trustManager(new PemFile(file, content).certificates());
+        } catch (GeneralSecurityException e) {
+            throw new BadKeys(String.valueOf(e.getMessage()));
+        }
     }
 
-    private static NodeKeys readAndValidate(Map<String, byte[]> files, Instant now) throws BadKeys {
+    private static NodeKeys readAndValidate(Map<String, byte[]> files, Instant now)
+            throws BadKeys, GeneralSecurityException {
         KeyFiles reader = new KeyFiles(files);
         boolean isStore = files.containsKey(STORE);
         if (isStore && (files.containsKey(CERTIFICATE) || files.containsKey(KEY))) {
@@ -87,24 +90,34 @@ public final class KeyFiles {
         return content;
     }
 
-    private NodeKeys pem() throws BadKeys {
-        List<X509Certificate> chain = Pem.certificates(CERTIFICATE, file(CERTIFICATE));
-        PrivateKey key = Pem.key(KEY, file(KEY), chain.getFirst().getPublicKey());
+    private NodeKeys pem() throws BadKeys, GeneralSecurityException {
+        List<X509Certificate> chain = new PemFile(CERTIFICATE, file(CERTIFICATE)).certificates();
+        PrivateKey key = new PemFile(KEY, file(KEY)).privateKey(chain.getFirst().getPublicKey());
         return new NodeKeys(key, chain, authorities());
     }
 
-    private List<X509Certificate> authorities() throws BadKeys {
-        byte[] content = files.get(AUTHORITIES);
-        return content == null ? List.of() : Pem.certificates(AUTHORITIES, content);
+    /** Secrets of Kubernetes often have an empty {@code ca.crt}. */
+    private List<X509Certificate> authorities() throws GeneralSecurityException {
+        PemFile file = new PemFile(AUTHORITIES, files.getOrDefault(AUTHORITIES, new byte[0]));
+        return file.isBlank() ? List.of() : file.certificates();
     }
 
-    private NodeKeys store() throws BadKeys {
+    private char[] password() throws BadKeys {
+        try {
+            return TextFiles.decode(file(PASSWORD)).strip().toCharArray();
+        } catch (IOException e) {
+            throw new BadKeys(PASSWORD + ": " + e.getMessage());
+        }
+    }
+
+    private NodeKeys store() throws BadKeys, GeneralSecurityException {
         byte[] content = file(STORE);
-        char[] password = Pem.text(file(PASSWORD)).strip().toCharArray();
+        char[] password = password();
+        List<X509Certificate> ofFile = authorities();
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(content), password);
-            List<X509Certificate> authorities = new ArrayList<>(authorities());
+            List<X509Certificate> authorities = new ArrayList<>(ofFile);
             Optional<NodeKeys> found = Optional.empty();
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias) && store.getKey(alias, password) instanceof PrivateKey key) {
@@ -116,8 +129,7 @@ public final class KeyFiles {
                         throw new BadKeys(STORE + " has a private key without its certificate");
                     }
                     found = Optional.of(new NodeKeys(key, x509(chain), List.of()));
-                } else if (!files.containsKey(AUTHORITIES)
-                        && store.getCertificate(alias) instanceof X509Certificate trusted) {
+                } else if (ofFile.isEmpty() && store.getCertificate(alias) instanceof X509Certificate trusted) {
                     authorities.add(trusted);
                 }
             }

@@ -10,12 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.tls.CertificateIssuer.Issued;
 import java.io.ByteArrayOutputStream;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +20,7 @@ import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.Test;
 
 final class KeyFilesTest {
@@ -115,28 +113,16 @@ final class KeyFilesTest {
         assertThat(keys.certificate(), is(NODE.certificate()));
     }
 
-    /** In PKCS #8, the older format is the last value. */
+    /** {@code PemFileTest} covers all formats. */
     @Test
-    void keysInOlderFormatsAreRead() throws Exception {
-        byte[] encoded = NODE.key().getEncoded();
-        int old = Der.headerLength(encoded, 0) + 3;
-        old += Der.headerLength(encoded, old) + Der.contentLength(encoded, old);
-        old += Der.headerLength(encoded, old);
-        String key = pem("EC PRIVATE KEY", Arrays.copyOfRange(encoded, old, encoded.length));
-        assertThat(read(files("tls.crt", certificate(NODE), "tls.key", key)).key(), is(NODE.key()));
-
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
-        KeyPair rsa = generator.generateKeyPair();
-        byte[] wrapped = rsa.getPrivate().getEncoded();
-        int inner = Der.headerLength(wrapped, 0) + 3;
-        inner += Der.headerLength(wrapped, inner) + Der.contentLength(wrapped, inner);
-        inner += Der.headerLength(wrapped, inner);
-        byte[] rsaKey = pem("RSA PRIVATE KEY", Arrays.copyOfRange(wrapped, inner, wrapped.length))
-                .getBytes(ISO_8859_1);
-        assertThat(Pem.key("tls.key", rsaKey, rsa.getPublic()), is(rsa.getPrivate()));
-        String mixed = fault(files("tls.crt", certificate(NODE), "tls.key", new String(rsaKey, ISO_8859_1)));
-        assertThat(mixed, containsString("tls.key has an RSA PRIVATE KEY, but the certificate has an EC key"));
+    void aKeyInSec1IsRead() throws Exception {
+        byte[] sec1 = PrivateKeyInfo.getInstance(NODE.key().getEncoded())
+                .getPrivateKey()
+                .getOctets();
+        assertThat(
+                read(files("tls.crt", certificate(NODE), "tls.key", pem("EC PRIVATE KEY", sec1)))
+                        .key(),
+                is(NODE.key()));
     }
 
     @Test
