@@ -114,7 +114,7 @@ final class UserAccess {
         }
     }
 
-    /** A controller of an earlier version may reject this; the next start of a node then repeats it. */
+    /** If the controller rejects this, the next start of a node repeats it. */
     private void require(String protections) throws InterruptedException, ExecutionException {
         ConfigOp set = new ConfigOp(ConfigOp.Kind.SET, NodeConfigKeys.SECURITY_REQUIRED, protections);
         var change = new TopicAdmin.ConfigChange(TopicAdmin.Resource.NODE, "", List.of(set), Optional.empty());

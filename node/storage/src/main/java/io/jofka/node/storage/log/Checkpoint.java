@@ -34,7 +34,7 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
         ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(size));
         content.putLong(number).putInt(states.size());
         states.forEach(state -> state.write(content));
-        // written last, because earlier versions ignore trailing bytes
+        // last, because the files of earlier versions end before this
         states.forEach(state -> state.integrity().write(content));
         ChecksummedFile.replace(disk, root.resolve(FILE), KIND, VERSION, content.flip());
     }

@@ -100,7 +100,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
         UuidBytes.put(content.putInt(format), directoryId)
                 .putInt(cluster.length)
                 .put(cluster);
-        // written last, because earlier versions ignore trailing bytes
+        // last, because the files of earlier versions end before this
         content.put((byte) (copied ? 1 : 0));
         if (journalId != 0) {
             content.putLong(journalId);

@@ -55,7 +55,7 @@ record SegmentSeal(
         for (int i = 0; i < entries; i++) {
             content.putInt(index.relativeOffset(i)).putInt(index.position(i)).putLong(index.maxTimestampBefore(i));
         }
-        // written last, because earlier versions ignore trailing bytes
+        // last, because the files of earlier versions end before this
         index.checksums().write(content);
         return content.flip();
     }
