@@ -24,6 +24,8 @@
     <dependency><groupId>io.helidon.microprofile.openapi</groupId><artifactId>helidon-microprofile-openapi</artifactId></dependency>
     <dependency><groupId>io.helidon.config</groupId><artifactId>helidon-config-yaml-mp</artifactId></dependency>
     <dependency><groupId>io.helidon.logging</groupId><artifactId>helidon-logging-jul</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>
   <build>
     <finalName>jofka-node</finalName>

@@ -26,12 +26,9 @@ record Commands(Installation installation, String terminal) {
         NodeCommands node = new NodeCommands(installation);
         return switch (rest.isEmpty() ? command : command + " " + rest.getFirst()) {
             case "--version", "-V" -> version();
-            case "import kafka" -> node.importKafka(rest);
+            case "import kafka" -> node.importKafka(after(2, arguments));
             case "config check" -> asksForHelp(rest) ? help() : node.checkConfig(after(2, arguments));
-            case "raft recover" ->
-                asksForHelp(rest)
-                        ? ShellCode.print(List.of(Usage.ofRecovery(installation)))
-                        : node.recover(after(2, arguments));
+            case "raft recover" -> node.recover(after(2, arguments));
             default ->
                 CliCommand.accepts(arguments)
                         ? new CliCommand(installation, terminal).run(arguments)
@@ -43,8 +40,11 @@ record Commands(Installation installation, String terminal) {
         if (!installation.isCheckout() && List.of("build", "test", "release").contains(command)) {
             throw new CommandFailure("'" + command + "' needs a clone of the source; this is a release");
         }
+        NodeCommands node = new NodeCommands(installation);
         return switch (command) {
-            case "certs" -> new NodeCommands(installation).createCertificates(arguments);
+            case "certs" -> node.createCertificates(arguments);
+            case "start", "restart" -> node.start(command, arguments);
+            case "status", "stop", "kill", "pause", "resume", "down" -> node.control(command, arguments);
             case "test" -> new TestCommand(installation).run(arguments);
             default -> asksForHelp(arguments) ? help() : runWithoutHelp(command, arguments);
         };
@@ -54,8 +54,6 @@ record Commands(Installation installation, String terminal) {
         NodeCommands node = new NodeCommands(installation);
         return switch (command) {
             case "up" -> isForCluster(arguments) ? node.start(command, arguments) : node.up(arguments);
-            case "start", "restart" -> node.start(command, arguments);
-            case "status", "stop", "kill", "pause", "resume", "down" -> node.control(command, arguments);
             case "run-node" -> node.runNode(Path.of(arguments.getFirst()));
             case "options", "version", "cache" -> {
                 requireNone(command, arguments);
@@ -125,7 +123,7 @@ record Commands(Installation installation, String terminal) {
         return !options.isEmpty();
     }
 
-    private static boolean asksForHelp(List<String> arguments) {
+    static boolean asksForHelp(List<String> arguments) {
         return arguments.contains("--help") || arguments.contains("-h");
     }
 

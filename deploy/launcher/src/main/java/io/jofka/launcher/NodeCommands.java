@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ record NodeCommands(Installation installation) {
 
     /** {@code up} without the options of a cluster. */
     String up(List<String> arguments) throws IOException {
-        List<String> settings = settings(arguments, true);
+        List<String> settings = settings(arguments);
         Optional<Path> cache = prepareStart();
         if (arguments.contains(SECURE)) {
             settings.addAll(secureSettings("secure-node", settings));
@@ -38,7 +37,7 @@ record NodeCommands(Installation installation) {
     }
 
     String checkConfig(List<String> arguments) throws IOException {
-        List<String> settings = settings(arguments, true);
+        List<String> settings = settings(arguments);
         prepare();
         if (arguments.contains(SECURE)) {
             settings.addAll(secureSettings("secure-options", settings));
@@ -74,39 +73,25 @@ record NodeCommands(Installation installation) {
 
     /** {@code raft recover}, with the settings of a node or its id in a cluster. */
     String recover(List<String> arguments) throws IOException {
-        List<String> flags = new ArrayList<>();
-        List<String> words = new ArrayList<>();
-        StringBuilder typed = new StringBuilder(installation.launcher() + " raft recover");
-        for (Iterator<String> left = arguments.iterator(); left.hasNext(); ) {
-            String word = left.next();
-            if (word.equals("--attempt") && left.hasNext()) {
-                flags.add(word + "=" + left.next());
-            } else if (word.matches("--accept-loss|--attempt(=.*)?")) {
-                flags.add(word);
-            } else {
-                words.add(word);
-                typed.append(' ').append(word.matches("[A-Za-z0-9_./=:,@-]*") ? word : ShellCode.quote(word));
-            }
-        }
-        if (words.stream().anyMatch(word -> word.matches("[0-9][^=]*"))) {
-            words.addAll(flags);
+        if (!Commands.asksForHelp(arguments) && arguments.stream().anyMatch(word -> word.matches("[0-9][^=]*"))) {
             new CheckoutBuild(installation).updateNode();
-            return ShellCode.exec(clusterTool("recover", List.of(), words));
+            return ShellCode.exec(clusterTool("recover", List.of(), arguments));
         }
-        List<String> options = new ArrayList<>(List.of(JvmOptions.UNSAFE_ACCESS, "-Dlauncher.recover=" + typed));
-        options.addAll(settings(words, false));
+        List<String> options = settings(List.of());
+        options.addAll(
+                List.of(JvmOptions.UNSAFE_ACCESS, "-Dlauncher.recover=" + installation.launcher() + " raft recover"));
         prepare();
-        return ShellCode.exec(tool("boot.RecoverCommand", options, flags));
+        return ShellCode.exec(tool("boot.RecoverCommand", options, arguments));
     }
 
     /** The system properties of a single node: those of {@code JOFKA_OPTS}, and its arguments. */
-    private List<String> settings(List<String> arguments, boolean allowsSecure) {
+    private List<String> settings(List<String> arguments) {
         List<String> settings =
                 JvmOptions.startingWith(installation.environment().words("JOFKA_OPTS"), "-D");
         for (String argument : arguments) {
             if (argument.indexOf('=') > 0 && !argument.startsWith("-")) {
                 settings.add("-D" + argument);
-            } else if (!allowsSecure || !argument.equals(SECURE)) {
+            } else if (!argument.equals(SECURE)) {
                 System.err.println(Usage.of(installation));
                 throw new CommandFailure("'" + argument + "' is not of the form key=value");
             }

@@ -79,15 +79,4 @@ final class Usage {
             JOFKA_PLUGIN_DIR (folder with further jars for nodes, default plugins beside the launcher).\
             """.formatted(installation.launcher(), own, installation.defaultCluster());
     }
-
-    static String ofRecovery(Installation installation) {
-        return """
-            usage: %1$s raft recover [--accept-loss] [key=value ...]
-                   %1$s raft recover NODE [--accept-loss] [--dir FOLDER]
-
-            The last resort when half or more of the voters have lost their disks: makes this node the only voter.
-            Stop all nodes first. Give it the settings of this node, as to "up", or name a NODE of a cluster of "up --nodes".
-            Without --accept-loss, it changes nothing. Each run says what to do next; docs/operate/lost-controllers.md has the steps.\
-            """.formatted(installation.launcher());
-    }
 }

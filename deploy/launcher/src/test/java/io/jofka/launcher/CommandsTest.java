@@ -42,23 +42,19 @@ class CommandsTest {
             config list                 | io.jofka.cli.Main "$@"
             --timeout 1 topic list      | io.jofka.cli.Main "$@"
             import registry             | io.jofka.cli.Main "$@"
-            import kafka --help         | ImportCommand kafka --help
+            import kafka --help         | ImportCommand --help
             certs --help                | CertificateCommand --help
-            raft recover --attempt 2    | RecoverCommand --attempt=2
-            raft recover --accept-loss 2 | c recover 2 --accept-loss
+            raft recover a=b            | RecoverCommand a=b
+            raft recover 2 --help       | RecoverCommand 2 --help
+            stop --help                 | c stop --help
+            raft recover --accept-loss 2 | c recover --accept-loss 2
             """)
     void eachCommandHasItsProgram(String line, String end) throws IOException {
         assertThat(run(line), endsWith(end));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "up -Da=b, key=value",
-        "raft recover --secure, key=value",
-        "options 1, no arguments",
-        "test, clone",
-        "upp, unknown"
-    })
+    @CsvSource({"up -Da=b, key=value", "options 1, no arguments", "test, clone", "upp, unknown"})
     void otherArgumentsAreRejected(String line, String reason) {
         assertThat(assertThrows(CommandFailure.class, () -> run(line)).getMessage(), containsString(reason));
     }

@@ -1,5 +1,7 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.commandline.CommandLines;
+import io.jofka.node.commandline.SettingArguments;
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.QuorumReset;
@@ -16,19 +18,36 @@ import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code jofka raft recover}: makes a stopped node the only voter. Exit codes: 0 after a reset, otherwise 1. */
-public final class RecoverCommand {
-    /** The system property with this command as the operator has typed it, without its options. */
+@Command(
+        exitCodeOnInvalidInput = 1,
+        customSynopsis = {
+            "jofka raft recover [--accept-loss] [KEY=VALUE...]",
+            "       jofka raft recover NODE [--accept-loss] [--dir=FOLDER]"
+        },
+        description = {
+            "The last resort when half or more of the voters have lost their disks: makes this node the only voter.",
+            "Stop all nodes first. Give it the settings of this node, as to 'up', or name a NODE of a cluster of 'up --nodes'.",
+            "Each run says what to do next; docs/operate/lost-controllers.md has the steps."
+        })
+public final class RecoverCommand implements Callable<Integer> {
+    /** The system property with this command as the operator has typed it, without its settings and {@code --accept-loss}. */
     public static final String TYPED = "launcher.recover";
 
     /** The system property with the command that starts all nodes, if there is one. */
@@ -36,19 +55,38 @@ public final class RecoverCommand {
 
     private static final int CONNECT_MS = 2_000;
 
+    @Option(names = "--accept-loss", description = "Resets the quorum. Without this option, nothing is changed.")
+    boolean acceptsLoss;
+
+    @Parameters(paramLabel = SettingArguments.LABEL, description = SettingArguments.DESCRIPTION)
+    List<String> arguments = new ArrayList<>();
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    boolean help;
+
     private RecoverCommand() {}
 
     public static void main(String[] args) {
         Logger.getLogger("").setLevel(Level.OFF);
+        System.exit(CommandLines.of(new RecoverCommand()).execute(args));
+    }
+
+    @Override
+    public Integer call() {
         try {
-            recover(SettingsSources.read(ConfigProvider.getConfig()), List.of(args));
+            SettingArguments.byKey(arguments).forEach(System::setProperty);
+            recover(SettingsSources.read(ConfigProvider.getConfig()));
+            return 0;
         } catch (RuntimeException | ExceptionInInitializerError failure) {
             System.err.println("jofka: the quorum was not reset. " + StartFailure.reason(failure));
-            System.exit(1);
+            return 1;
         }
     }
 
-    private static void recover(Settings settings, List<String> options) {
+    private void recover(Settings settings) {
         RaftConfig config = NodeConfigFactory.raft(settings);
         Optional<MetadataCopy.Saved> copy = MetadataCopy.read(settings);
         Optional<MetadataCopy.Saved> ofLog = Optional.empty();
@@ -76,7 +114,7 @@ public final class RecoverCommand {
                         .map(TopicImage::name)
                         .sorted()
                         .toList());
-        if (!options.contains("--accept-loss")) {
+        if (!acceptsLoss) {
             throw new StartFailure("""
                     That would lose later changes of the metadata, and the records and committed offsets that only lost disks had.
                     Next, run this command on every other node that still has data. Add --accept-loss on the one with the highest version:
@@ -84,7 +122,7 @@ public final class RecoverCommand {
         }
         requireStopped(ClusterSettings.of(settings), image);
         AttemptFile file = AttemptFile.of(image.clusterId());
-        int attempt = nextAttempt(image, file.read(), options);
+        int attempt = nextAttempt(image, file.read());
         // first, so that an interrupted recovery counts too
         boolean isInFile = file.write(attempt);
         EffectiveConfigs configs = new EffectiveConfigs(config.nodeId(), settings.brokerConfigs());
@@ -104,18 +142,19 @@ public final class RecoverCommand {
         printNextSteps(config, attempt, isInFile ? "its metadata and " + file.path() : "its metadata");
     }
 
-    private static String typed() {
-        return System.getProperty(TYPED, "jofka raft recover");
+    private String typed() {
+        return System.getProperty(TYPED, "jofka raft recover")
+                + arguments.stream().map(word -> " " + ShellText.quote(word)).collect(Collectors.joining());
     }
 
-    private static void printNextSteps(RaftConfig config, int attempt, String counters) {
+    private void printNextSteps(RaftConfig config, int attempt, String counters) {
         String start = System.getProperty(START);
         System.out.printf(
                 Locale.ROOT,
                 """
                 It is now the only voter. Its earlier files are in %s/before-recovery-*.
                 This is recovery number %d of this cluster, according to %s.
-                Did you put this node's files back from a snapshot, and has the cluster had more recoveries? Then repeat this command until the number is at least right, or offsets and ids are used twice.
+                If this node's files come from a snapshot, that number may be too low. Repeat this command until it is higher than the number of every earlier recovery; otherwise offsets and ids are used twice.
                 Next:
                   1. On every other node, also a replacement that has already run, move the folder 'metadata' out of the data directory. Keep 'log'.
                   2. Start all nodes%s
@@ -128,21 +167,9 @@ public final class RecoverCommand {
                 typed().replaceFirst(" raft recover.*", ""));
     }
 
-    /** The deprecated {@code --attempt N} counts from the files of the node, and can only raise the result. */
-    private static int nextAttempt(MetadataImage image, int onThisMachine, List<String> options) {
-        int stored = RecoveryMargins.attempt(image);
-        int next = Math.max(stored, onThisMachine) + 1;
-        Optional<String> given = options.stream()
-                .filter(option -> option.startsWith("--attempt"))
-                .findFirst();
-        if (given.isPresent()) {
-            if (!given.get().matches("--attempt=[1-9][0-9]?")) {
-                throw new StartFailure("--attempt is deprecated, and needs a number from 1 to 99. Leave it out.", null);
-            }
-            System.err.println("note: --attempt is deprecated, since the command counts the recoveries itself");
-            next = Math.max(next, stored + Integer.parseInt(given.get().replace("--attempt=", "")));
-        }
-        if (next > (given.isPresent() ? 99 : RecoveryMargins.MAX_ATTEMPT)) {
+    private static int nextAttempt(MetadataImage image, int onThisMachine) {
+        int next = Math.max(RecoveryMargins.attempt(image), onThisMachine) + 1;
+        if (next > RecoveryMargins.MAX_ATTEMPT) {
             throw new StartFailure(
                     "This would be recovery number " + next
                             + ", and no more ids can be skipped. Restore a backup into a new cluster.",

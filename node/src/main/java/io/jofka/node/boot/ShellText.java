@@ -6,14 +6,20 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Expands in paths what a shell would: {@code ~} and {@code $NAME}. MicroProfile Config expands {@code ${NAME}}. */
-final class ShellText {
+/** Expands and quotes text as a shell does. */
+public final class ShellText {
     private static final Pattern VARIABLE = Pattern.compile("^~(?=/|$)|\\$([A-Za-z_]\\w*)");
 
     private ShellText() {}
 
+    /** Quotes a word for a shell command, if that is necessary. */
+    public static String quote(Object word) {
+        String text = word.toString();
+        return text.matches("[A-Za-z0-9_./=:,@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
     /**
-     * Returns the path unchanged if a file has this very name.
+     * Expands {@code ~} and {@code $NAME} in a path; MicroProfile Config expands {@code ${NAME}}. Returns the path unchanged if a file has this very name.
      *
      * @throws IllegalArgumentException with the name of a variable that is not set
      */

@@ -132,11 +132,7 @@ class GrowthIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "once, 10000000000, 10002",
-        "repeated, 40000000000, 40002",
-        "twice from a snapshot, 40000000000, 40002",
-        "deprecated option, 40000000000, 40002"
+    @CsvSource({"once, 10000000000, 10002", "repeated, 40000000000, 40002", "twice from a snapshot, 40000000000, 40002"
     })
     void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning(
             String way, long offset, int schemaId, @TempDir Path snapshot) {
@@ -152,11 +148,9 @@ class GrowthIT {
                     .forEach(lost -> Folders.delete(data.resolve(lost)));
 
             Folders.copy(data, snapshot.resolve("data"));
-            String[] arguments = way.equals("deprecated option")
-                    ? new String[] {"--accept-loss", "--attempt=2"}
-                    : new String[] {"--accept-loss"};
             assertThat(
-                    recover(cluster.options(1), arguments).orFail(), containsString("in the copy beside its records"));
+                    recover(cluster.options(1), "--accept-loss").orFail(),
+                    containsString("in the copy beside its records"));
             if (way.equals("repeated")) {
                 // as on another machine: only the metadata knows of the first recovery
                 Folders.delete(stateDirectory(cluster.options(1)));
@@ -165,7 +159,7 @@ class GrowthIT {
                 Folders.copy(snapshot.resolve("data"), data);
             }
             if (way.equals("repeated") || way.equals("twice from a snapshot")) {
-                assertThat(recover(cluster.options(1), arguments).orFail(), containsString("recovery number 2 "));
+                assertThat(recover(cluster.options(1), "--accept-loss").orFail(), containsString("recovery number 2 "));
             }
             cluster.start(List.of(1));
 

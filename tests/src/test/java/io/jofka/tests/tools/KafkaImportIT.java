@@ -59,7 +59,6 @@ class KafkaImportIT {
                 "-cp",
                 NodeProcess.jar().toString(),
                 "io.jofka.node.kafka.migration.ImportCommand",
-                "kafka",
                 "--from",
                 from,
                 "--to",

@@ -2,58 +2,36 @@ package io.jofka.node.boot.launcher;
 
 import io.jofka.node.boot.ConfigCheckCommand;
 import io.jofka.node.boot.RecoverCommand;
+import io.jofka.node.boot.ShellText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The commands for a cluster that exists: status, start, restart, stop, kill, pause, resume, down and raft recover. */
 record ClusterCommands(LocalCluster cluster) {
-    void run(String command, Arguments arguments) throws IOException {
-        arguments.allow(command, command.equals("down") ? Set.of("--wipe") : Set.of());
-        List<String> words = arguments.words();
-        int maxWords = switch (command) {
-            case "status", "down" -> 0;
-            case "start", "restart" -> Integer.MAX_VALUE;
-            default -> 1;
-        };
-        if (words.size() > maxWords) {
-            throw new LauncherFailure(command + " has too many arguments: " + String.join(" ", words));
-        }
-        requireCluster();
-        switch (command) {
-            case "status" -> cluster.printStatus();
-            case "start", "restart" -> start(node(words), arguments.settings(1), command.equals("restart"));
-            default -> {
-                try (ClusterLock _ = new ClusterLock(cluster.directory())) {
-                    signal(command, arguments);
-                }
-            }
-        }
-    }
-
-    private void requireCluster() throws IOException {
+    static ClusterCommands of(LocalCluster cluster) throws IOException {
         if (!cluster.exists()) {
             throw new LauncherFailure("there is no cluster in " + cluster.directory() + "; create one with "
                     + cluster.script().name() + " up --nodes 3");
         }
+        return new ClusterCommands(cluster);
     }
 
-    /** Runs {@link RecoverCommand} with the settings of a node, and returns its exit code. */
-    int recover(Arguments arguments) throws IOException {
-        arguments.allow("raft recover NODE", Set.of("--accept-loss"));
-        if (arguments.words().size() > 1) {
-            throw new LauncherFailure("raft recover takes either a node or its settings");
-        }
-        requireCluster();
-        LocalNode node = node(arguments.words());
+    /**
+     * Runs {@link RecoverCommand} with the settings of a node, and returns its exit code.
+     *
+     * @param namesDirectory whether the commands that it suggests need {@code --dir}
+     */
+    int recover(int id, boolean acceptsLoss, boolean namesDirectory) throws IOException {
+        LocalNode node = node(id);
         new NodeVariables(node, System.getenv()).requireSame(Map.of());
         String script = cluster.script().name();
-        String dir = arguments.has("--dir") ? " --dir " + Script.quote(cluster.directory()) : "";
+        String dir = namesDirectory ? " --dir " + ShellText.quote(cluster.directory()) : "";
         List<String> words = java(
                 RecoverCommand.class,
                 Stream.concat(
@@ -63,7 +41,7 @@ record ClusterCommands(LocalCluster cluster) {
                                         "-D" + RecoverCommand.TYPED + "=" + script + " raft recover " + node.id() + dir,
                                         "-D" + RecoverCommand.START + "=" + script + " up " + sizeOptions() + dir))
                         .toList());
-        if (arguments.has("--accept-loss")) {
+        if (acceptsLoss) {
             words.add("--accept-loss");
         }
         try (ClusterLock _ = new ClusterLock(cluster.directory())) {
@@ -91,30 +69,29 @@ record ClusterCommands(LocalCluster cluster) {
         return words;
     }
 
-    private void signal(String command, Arguments arguments) throws IOException {
-        List<String> words = arguments.words();
-        switch (command) {
-            case "kill" -> node(words).signal("KILL");
-            case "pause" -> node(words).signal("STOP");
-            case "resume" -> node(words).signal("CONT");
-            case "stop", "down" -> stop(words.isEmpty() ? cluster.running() : List.of(node(words)));
-            default -> throw new LauncherFailure("unknown command '" + command + "'");
-        }
-        if (arguments.has("--wipe")) {
-            cluster.delete();
+    void signal(int id, String signal) throws IOException {
+        try (ClusterLock _ = new ClusterLock(cluster.directory())) {
+            node(id).signal(signal);
         }
     }
 
-    private LocalNode node(List<String> words) throws IOException {
+    /** @param id null for all nodes */
+    void stop(@Nullable Integer id, boolean wipes) throws IOException {
+        try (ClusterLock _ = new ClusterLock(cluster.directory())) {
+            stop(id == null ? cluster.running() : List.of(node(id)));
+            if (wipes) {
+                cluster.delete();
+            }
+        }
+    }
+
+    private LocalNode node(int id) throws IOException {
         List<LocalNode> nodes = cluster.nodes();
-        String id = words.isEmpty() ? "" : words.getFirst();
-        String problem = id.isEmpty()
-                ? "a node id is missing"
-                : id.matches("[0-9]+") ? "there is no node " + id : "'" + id + "' is not a node id";
         return nodes.stream()
-                .filter(node -> Integer.toString(node.id()).equals(id))
+                .filter(node -> node.id() == id)
                 .findFirst()
-                .orElseThrow(() -> new LauncherFailure(problem + "; the nodes are: " + LocalCluster.ids(nodes)));
+                .orElseThrow(() ->
+                        new LauncherFailure("there is no node " + id + "; the nodes are: " + LocalCluster.ids(nodes)));
     }
 
     /** Signals all nodes first: the last one would have no node to hand its leadership over to. */
@@ -130,7 +107,9 @@ record ClusterCommands(LocalCluster cluster) {
         }
     }
 
-    private void start(LocalNode node, Map<String, String> settings, boolean restarts) throws IOException {
+    void start(int id, Map<String, String> given, boolean restarts) throws IOException {
+        LocalNode node = node(id);
+        Map<String, String> settings = LocalNode.withAbsoluteFile(given);
         try (ClusterLock _ = new ClusterLock(cluster.directory())) {
             Optional<RunningProcess> process = node.process();
             if (process.isPresent() && !restarts) {

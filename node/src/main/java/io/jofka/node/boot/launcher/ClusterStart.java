@@ -1,5 +1,6 @@
 package io.jofka.node.boot.launcher;
 
+import io.jofka.node.boot.ShellText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -22,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** {@code up --nodes N}: creates a cluster or changes its settings, and starts the nodes that are down. */
-record ClusterStart(LocalCluster cluster, Arguments arguments) {
+record ClusterStart(LocalCluster cluster, ClusterOptions options) {
     static final int FIRST_CONTROLLER_ID = 101;
 
     private static final int PORT_STEP = 10;
@@ -46,11 +48,11 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         }
     }
 
-    void run() throws IOException {
+    void run(Map<String, String> given) throws IOException {
         validate();
-        Map<String, String> settings = arguments.settings(0);
+        Map<String, String> settings = LocalNode.withAbsoluteFile(given);
         Path supervisor = cluster.directory().resolve("supervisor");
-        if (arguments.has("--lab")) {
+        if (options.lab) {
             settings.put("jofka.lab.enabled", "true");
             settings.put("jofka.lab.supervisor", supervisor.toString());
         }
@@ -61,11 +63,11 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
             } else {
                 change(settings);
             }
-            if (arguments.has("--lab")) {
+            if (options.lab) {
                 writeSupervisor(supervisor);
             }
             try {
-                if (arguments.has("--secure")) {
+                if (options.secure) {
                     secure();
                 }
                 requireFreePorts();
@@ -79,48 +81,42 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         }
         cluster.printWarnings();
         cluster.printStatus();
-        if (arguments.has("--secure")) {
+        if (options.secure) {
             cluster.security().printConnections(lowest(Port.REST), lowest(Port.KAFKA));
         }
     }
 
     private int voters() {
-        return arguments.number("--nodes") + arguments.number("--controllers");
+        return options.nodes + options.controllers;
     }
 
     private int size() {
-        return voters() + arguments.number("--brokers");
+        return voters() + options.brokers;
     }
 
     private void validate() {
-        arguments.allow(
-                "up",
-                Set.of(
-                        "--nodes",
-                        "--controllers",
-                        "--brokers",
-                        "--rest-port",
-                        "--kafka-port",
-                        "--peer-port",
-                        "--lab",
-                        "--secure"));
         for (Port port : Port.values()) {
+            int first = newPort(port, 0);
             require(
-                    arguments.number(port.option) <= MAX_FIRST_PORT,
-                    port.option + " must be at most " + MAX_FIRST_PORT + ", since each further node adds " + PORT_STEP);
+                    first > 0 && first <= MAX_FIRST_PORT,
+                    port.option + " must be from 1 to " + MAX_FIRST_PORT + ", since each further node adds "
+                            + PORT_STEP);
         }
+        require(
+                options.nodes >= 0 && options.controllers >= 0 && options.brokers >= 0,
+                "a number of nodes cannot be negative");
         require(
                 size() > 0,
                 "these options are for a cluster: add --nodes N. A single node takes settings: "
                         + cluster.script().name() + " up server.port=8081 jofka.data-dir=FOLDER");
         require(
-                !arguments.has("--nodes") || size() == arguments.number("--nodes"),
+                options.nodes == 0 || size() == options.nodes,
                 "--nodes cannot be combined with --controllers or --brokers");
         require(
-                arguments.has("--controllers") == arguments.has("--brokers"),
+                (options.controllers > 0) == (options.brokers > 0),
                 "--controllers and --brokers must be given together");
         require(Set.of(1, 3, 5).contains(voters()), "a cluster has 1, 3 or 5 controllers, not " + voters());
-        require(arguments.number("--brokers") <= MAX_BROKERS, "--brokers must be at most " + MAX_BROKERS);
+        require(options.brokers <= MAX_BROKERS, "--brokers must be at most " + MAX_BROKERS);
     }
 
     private static void require(boolean condition, String message) {
@@ -130,7 +126,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
     }
 
     private void create(Map<String, String> given) throws IOException {
-        boolean hasBothRoles = arguments.has("--nodes");
+        boolean hasBothRoles = options.nodes > 0;
         List<LocalNode> nodes = IntStream.range(0, size())
                 .map(i -> hasBothRoles ? i + 1 : i < voters() ? FIRST_CONTROLLER_ID + i : i - voters() + 1)
                 .mapToObj(cluster::node)
@@ -163,8 +159,17 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         }
     }
 
+    private Optional<Integer> given(Port port) {
+        return Optional.ofNullable(
+                switch (port) {
+                    case REST -> options.restPort;
+                    case KAFKA -> options.kafkaPort;
+                    case PEER -> options.peerPort;
+                });
+    }
+
     private int newPort(Port port, int index) {
-        return (arguments.has(port.option) ? arguments.number(port.option) : port.defaultPort) + PORT_STEP * index;
+        return given(port).orElse(port.defaultPort) + PORT_STEP * index;
     }
 
     private int lowest(Port port) throws IOException {
@@ -187,7 +192,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
         }
         String running = LocalCluster.ids(cluster.running());
         for (Port port : Port.values()) {
-            int shift = arguments.has(port.option) ? arguments.number(port.option) - lowest(port) : 0;
+            int shift = given(port).isPresent() ? newPort(port, 0) - lowest(port) : 0;
             if (shift != 0) {
                 require(
                         running.isEmpty(),
@@ -225,7 +230,7 @@ record ClusterStart(LocalCluster cluster, Arguments arguments) {
                 #!/bin/sh
                 # Written by the launcher; run by the nodes' failure lab as: supervisor resume|restart NODE
                 JOFKA_AS_BUILT=1 exec %s "$@" --dir %s
-                """.formatted(Script.quote(cluster.script().file()), Script.quote(cluster.directory())));
+                """.formatted(ShellText.quote(cluster.script().file()), ShellText.quote(cluster.directory())));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 

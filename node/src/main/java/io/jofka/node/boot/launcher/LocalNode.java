@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,11 +115,22 @@ record LocalNode(int id, Path directory, Script script) {
         return process().isPresent();
     }
 
+    /** Nodes run in their own folders, so the settings file gets an absolute path. */
+    static Map<String, String> withAbsoluteFile(Map<String, String> settings) {
+        Map<String, String> changed = new LinkedHashMap<>(settings);
+        changed.computeIfPresent("jofka.config", (_, file) -> absolute(file));
+        return changed;
+    }
+
+    private static String absolute(String file) {
+        return file.isEmpty() ? file : Path.of(file).toAbsolutePath().toString();
+    }
+
     /** A command in the folder of the node, with its environment. */
     ProcessBuilder command(List<String> words) {
         ProcessBuilder command = new ProcessBuilder(words).directory(directory.toFile());
         for (String name : List.of("JOFKA_CONFIG", "JOFKA_CACHE_DIR", "JOFKA_PLUGIN_DIR")) {
-            command.environment().computeIfPresent(name, (_, file) -> Arguments.absolute(file));
+            command.environment().computeIfPresent(name, (_, file) -> absolute(file));
         }
         return command;
     }

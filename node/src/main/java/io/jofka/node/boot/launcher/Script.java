@@ -14,12 +14,6 @@ import java.util.concurrent.locks.LockSupport;
  * @param name as the user types it
  */
 record Script(Path file, String name) {
-    /** Quotes a word for a shell command, if that is necessary. */
-    static String quote(Object word) {
-        String text = word.toString();
-        return text.matches("[A-Za-z0-9_./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
-
     /** Runs a short command, and returns its output and errors. */
     static Result run(ProcessBuilder command) throws IOException {
         Process process = command.redirectErrorStream(true).start();

@@ -6,6 +6,7 @@ import io.jofka.node.boot.CertificateCommand;
 import io.jofka.node.boot.CertificateDirectory;
 import io.jofka.node.boot.ConfigCheckCommand;
 import io.jofka.node.boot.RequiredSecurity;
+import io.jofka.node.boot.ShellText;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -219,7 +220,8 @@ record SecurityDirectory(Path directory, String host, Script script) {
     /** The path of a file for a shell command, relative if it is below the current folder. */
     private String shown(String file) {
         Path current = Path.of("").toAbsolutePath();
-        return Script.quote((directory.startsWith(current) ? current.relativize(directory) : directory).resolve(file));
+        return ShellText.quote(
+                (directory.startsWith(current) ? current.relativize(directory) : directory).resolve(file));
     }
 
     void printConnections(int restPort, int kafkaPort) {

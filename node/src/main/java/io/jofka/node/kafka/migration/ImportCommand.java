@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.jofka.api.TextFiles;
 import io.jofka.api.VisibleText;
+import io.jofka.node.commandline.CommandLines;
 import io.jofka.node.kafka.KafkaAcls;
 import io.jofka.node.kafka.OAuthClientSettings;
 import io.jofka.node.security.AclPlan;
@@ -15,12 +16,9 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +28,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -50,31 +49,71 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code jofka import kafka} adds the ACLs and quotas that the target lacks: all or none. Exit codes: 0, 1 if it failed, 2 for its usage. */
-public final class ImportCommand {
+@Command(
+        name = "jofka import kafka",
+        sortOptions = false,
+        sortSynopsis = false,
+        description =
+                "Copies the ACLs and quotas of an Apache Kafka cluster: all of them, or none. What the target already has is kept.")
+public final class ImportCommand implements Callable<Integer> {
     private static final Pattern ADDRESSES =
             Pattern.compile("((\\w+)://)?[^,\\s/]+:\\d+(, ?(\\w+://)?[^,\\s/]+:\\d+)*");
     private static final String SERVERS = "bootstrap.servers";
-    private static final List<String> WITH_VALUE =
-            List.of("--from", "--from-config", "--from-list", "--to", "--to-config");
-    private static final String USAGE = """
-            usage: jofka import kafka --from KAFKA [--to JOFKA] [--dry-run]
 
-            Copies the ACLs and quotas of an Apache Kafka cluster: all of them, or none.
-            What the target already has is kept.
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec command;
 
-              --from KAFKA        address such as kafka-1:9092, or a file with client settings,
-                                  as Kafka's tools use it, that includes bootstrap.servers
-              --from-config FILE  client settings for that address, such as a login
-              --from-list FILE    instead of --from: what kafka-acls.sh --list has printed
-              --to JOFKA          the same for the target (default: localhost:9092)
-              --to-config FILE    client settings for the target
-              --skip-unsupported  copies the rest if some entries cannot be copied
-              --dry-run           only checks, and prints what would be copied
-            """;
+    @Option(
+            names = "--from",
+            paramLabel = "KAFKA",
+            description = "An address such as kafka-1:9092, or a file with client settings, as Kafka's tools use it,"
+                    + " that includes bootstrap.servers.")
+    @Nullable
+    String from;
 
-    private final Map<String, String> options = new HashMap<>();
+    @Option(
+            names = "--from-config",
+            paramLabel = "FILE",
+            description = "Client settings for that address, such as a login.")
+    @Nullable
+    String fromConfig;
+
+    @Option(
+            names = "--from-list",
+            paramLabel = "FILE",
+            description = "Instead of --from: what kafka-acls.sh --list has printed.")
+    @Nullable
+    Path list;
+
+    @Option(names = "--to", paramLabel = "JOFKA", description = "As --from, for the target (default: localhost:9092).")
+    @Nullable
+    String to;
+
+    @Option(names = "--to-config", paramLabel = "FILE", description = "Client settings for the target.")
+    @Nullable
+    String toConfig;
+
+    @Option(names = "--skip-unsupported", description = "Copies the rest if some entries cannot be copied.")
+    boolean skipsUnsupported;
+
+    @Option(names = "--dry-run", description = "Only checks, and prints what would be copied.")
+    boolean isDryRun;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    boolean help;
+
     private final Map<ClientQuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
     private final PrintStream out = System.out;
     private final PrintStream err = System.err;
@@ -86,21 +125,18 @@ public final class ImportCommand {
 
     public static void main(String[] args) {
         Logger.getLogger("").setLevel(Level.OFF);
-        System.exit(new ImportCommand().run(List.of(args)));
+        System.exit(CommandLines.of(new ImportCommand()).execute(args));
     }
 
-    private int run(List<String> arguments) {
-        if (arguments.contains("--help") || arguments.contains("-h")) {
-            out.print(USAGE);
-            return 0;
-        }
+    @Override
+    public Integer call() {
         try {
-            read(new ArrayDeque<>(arguments));
+            boolean hasCluster = from != null || fromConfig != null;
+            checkArgument(list != null || hasCluster, "--from is required");
+            checkArgument(list == null || !hasCluster, "--from-list excludes --from and --from-config");
             return importAll();
         } catch (IllegalArgumentException e) {
-            err.println("jofka: " + e.getMessage());
-            err.print(USAGE);
-            return 2;
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
         } catch (IOException e) {
             err.println("jofka: " + e.getMessage());
         } catch (ExecutionException | KafkaException e) {
@@ -120,52 +156,34 @@ public final class ImportCommand {
                 : reason(failure.getCause());
     }
 
-    private void read(Deque<String> left) {
-        checkArgument("kafka".equals(left.poll()), "only 'import kafka' is known");
-        while (!left.isEmpty()) {
-            String given = left.removeFirst();
-            String[] option = given.split("=", 2);
-            boolean isFlag = given.equals("--dry-run") || given.equals("--skip-unsupported");
-            checkArgument(isFlag || WITH_VALUE.contains(option[0]), "unknown option %s", given);
-            checkArgument(isFlag || option.length == 2 || !left.isEmpty(), "%s needs a value", option[0]);
-            String value = isFlag ? "" : option.length == 2 ? option[1] : left.removeFirst();
-            checkArgument(options.put(option[0], value) == null, "%s is given twice", option[0]);
-        }
-        boolean hasList = options.containsKey("--from-list");
-        boolean hasCluster = options.containsKey("--from") || options.containsKey("--from-config");
-        checkArgument(hasList || hasCluster, "--from is required");
-        checkArgument(!hasList || !hasCluster, "--from-list excludes --from and --from-config");
-    }
-
     private int importAll() throws IOException, ExecutionException, InterruptedException {
-        String list = options.get("--from-list");
-        Properties to = settings("--to", "localhost:9092");
-        List<AclBinding> acls = new ArrayList<>(list == null ? List.of() : KafkaAcls.read(Path.of(list)));
+        Properties ofTarget = settings("--to", to, toConfig, "localhost:9092");
+        List<AclBinding> acls = new ArrayList<>(list == null ? List.of() : KafkaAcls.read(list));
         Set<String> users = new TreeSet<>();
         if (list == null) {
-            try (Admin source = connect(settings("--from", ""))) {
+            try (Admin source = connect(settings("--from", from, fromConfig, ""))) {
                 acls.addAll(acls(source));
                 var all = source.describeClientQuotas(ClientQuotaFilter.all()).entities();
                 all.get().forEach((entity, rates) -> quotas.put(entity, new TreeMap<>(rates)));
                 users.addAll(source.describeUserScramCredentials().users().get());
             }
         }
-        try (Admin target = connect(to)) {
+        try (Admin target = connect(ofTarget)) {
             List<String> unsupported = plan(target, KafkaAcls.source(acls));
             target.describeUserScramCredentials().users().get().forEach(users::remove);
             unsupported.forEach(entry -> err.println("cannot be copied: " + entry));
-            if (!unsupported.isEmpty() && !options.containsKey("--skip-unsupported")) {
+            if (!unsupported.isEmpty() && !skipsUnsupported) {
                 err.println("jofka: nothing was copied. Correct these entries, or add --skip-unsupported.");
                 return 1;
             }
-            if (!options.containsKey("--dry-run")) {
+            if (!isDryRun) {
                 copy(target);
             }
             List<AclBinding> added = bindings(Step.values());
             added.forEach(acl -> out.println(KafkaAcls.text(acl)));
             quotas.forEach((entity, rates) -> out.println(text(entity, rates)));
             int count = quotas.values().stream().mapToInt(Map::size).sum();
-            String verb = options.containsKey("--dry-run") ? "Would copy" : "Copied";
+            String verb = isDryRun ? "Would copy" : "Copied";
             out.println(verb + " ACLs: " + added.size() + ", quotas: " + count);
             if (!users.isEmpty()) {
                 out.println("Kafka does not reveal passwords. These users need one (./jofka user set NAME): "
@@ -268,11 +286,11 @@ public final class ImportCommand {
         return Admin.create(settings);
     }
 
-    private Properties settings(String option, String defaultAddress) throws IOException {
+    private static Properties settings(
+            String option, @Nullable String given, @Nullable String config, String defaultAddress) throws IOException {
         Properties settings = new Properties();
-        String given = options.get(option);
         Matcher address = ADDRESSES.matcher(Objects.requireNonNullElse(given, ""));
-        for (String file : Arrays.asList(address.matches() ? null : given, options.get(option + "-config"))) {
+        for (String file : Arrays.asList(address.matches() ? null : given, config)) {
             if (file != null) {
                 settings.load(new StringReader(text(Path.of(file))));
             }
