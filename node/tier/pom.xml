@@ -8,6 +8,7 @@
   <name>Jofka node: tier</name>
   <description>Tiered storage in an S3-compatible bucket or a folder.</description>
   <dependencies>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${version.awssdk}</version>

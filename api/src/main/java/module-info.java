@@ -3,6 +3,7 @@
 module io.jofka.api {
     requires static transitive org.jspecify;
     requires org.apache.commons.io;
+    requires static org.bouncycastle.provider;
     requires org.lz4.java;
     requires com.github.luben.zstd_jni;
     requires org.xerial.snappy;
