@@ -29,41 +29,12 @@ public record DeadRecords(
         @RejectsNull @Nullable String finishedSince,
         @RejectsNull @Nullable String finishedBefore,
         @RejectsNull @Nullable String reason) {
-    public DeadRecords(
-            @Nullable Boolean all,
-            @Nullable List<RecordAddress> records,
-            @Nullable String state,
-            @Nullable String key,
-            @Nullable Boolean resend,
-            @Nullable Boolean includeCancelled,
-            @Nullable String dueSince,
-            @Nullable String dueBefore,
-            @Nullable String finishedSince,
-            @Nullable String finishedBefore) {
-        this(
-                all,
-                records,
-                state,
-                key,
-                resend,
-                includeCancelled,
-                dueSince,
-                dueBefore,
-                finishedSince,
-                finishedBefore,
-                null);
-    }
-
-    public DeadRecords(@Nullable Boolean all, @Nullable List<RecordAddress> records) {
-        this(all, records, null, null, null, null, null, null, null, null);
-    }
-
     public static DeadRecords of(RecordAddress... records) {
-        return new DeadRecords(null, List.of(records));
+        return new DeadRecords(null, List.of(records), null, null, null, null, null, null, null, null, null);
     }
 
     public static DeadRecords matching(@Nullable String state, @Nullable String key) {
-        return new DeadRecords(null, null, state, key, null, null, null, null, null, null);
+        return new DeadRecords(null, null, state, key, null, null, null, null, null, null, null);
     }
 
     /** Narrows the selection to the records whose due time is in a period. */

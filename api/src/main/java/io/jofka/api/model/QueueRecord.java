@@ -24,35 +24,4 @@ public record QueueRecord(
         @Nullable Instant lockedUntil,
         @Nullable Instant deliverAt,
         @Nullable Instant since,
-        @Nullable String state) {
-    public QueueRecord(
-            String topic,
-            int partition,
-            long offset,
-            @Nullable Object key,
-            @Nullable String keyBase64,
-            @Nullable Object value,
-            @Nullable String valueBase64,
-            @Nullable String unreadable,
-            int deliveryCount,
-            @Nullable String reason,
-            @Nullable Instant lockedUntil,
-            @Nullable Instant deliverAt,
-            @Nullable Instant since) {
-        this(
-                topic,
-                partition,
-                offset,
-                key,
-                keyBase64,
-                value,
-                valueBase64,
-                unreadable,
-                deliveryCount,
-                reason,
-                lockedUntil,
-                deliverAt,
-                since,
-                null);
-    }
-}
+        @Nullable String state) {}

@@ -21,14 +21,6 @@ public record RecordCount(
         @Nullable Long uncommitted,
         @Nullable Long waiting,
         @Nullable String verb) {
-    public RecordCount(long records, @Nullable Long locked) {
-        this(records, locked, null, null, null, null, null);
-    }
-
-    public RecordCount(long records) {
-        this(records, null);
-    }
-
     public RecordCount withFailed(long count) {
         return new RecordCount(records, locked, incomplete, count == 0 ? null : count, uncommitted, waiting, verb);
     }
