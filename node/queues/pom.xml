@@ -12,7 +12,6 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-links</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
-    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
   </dependencies>

@@ -24,7 +24,16 @@ record Suggestions(CommandSpec command) {
             "--message",
             "topics",
             "--topic",
- "configs", "--config", "newName", "--as", "withoutGroups", "--no-groups", "withoutSchemas", "--no-schemas", "withoutAccess", "--no-access");
+            "configs",
+            "--config",
+            "newName",
+            "--as",
+            "withoutGroups",
+            "--no-groups",
+            "withoutSchemas",
+            "--no-schemas",
+            "withoutAccess",
+            "--no-access");
 
     /** The detail of a problem, or the option and the rule for an invalid parameter, and then what the node suggests. */
     String explain(Problem problem) {

@@ -124,8 +124,15 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
             }
             step.getJobsBuilder().addNamed(range);
         }
-        return new RecordCount(JobSteps.send(records(), step, reopens ? List.of() : named, isPreview)
-                .getRecords(), null, null, null, null, null, null);
+        return new RecordCount(
+                JobSteps.send(records(), step, reopens ? List.of() : named, isPreview)
+                        .getRecords(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** For the open jobs that were stored before the call. */
@@ -156,7 +163,8 @@ record JobControl(Platform platform, QueueAdmin admin, QueueRef queue) {
         }
         JobSteps steps = new JobSteps(records(), command, filter, sections);
         JobSteps.Result result = isPreview ? steps.preview() : steps.apply(List.of());
-        return new RecordCount(result.records(), result.locked() == 0 ? null : result.locked(), null, null, null, null, null)
+        return new RecordCount(
+                        result.records(), result.locked() == 0 ? null : result.locked(), null, null, null, null, null)
                 .withUncommitted(uncommitted);
     }
 

@@ -5,8 +5,8 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.rest.Problem;
 import io.jofka.api.ParsedTime;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.data.schema.Columns;
 import java.time.ZoneId;
 import java.util.List;
