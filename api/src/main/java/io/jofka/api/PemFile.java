@@ -2,6 +2,7 @@ package io.jofka.api;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -13,8 +14,11 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
@@ -29,16 +33,13 @@ public final class PemFile {
     private final String name;
     private final String text;
 
-    /** Decodes the content as {@link TextFiles} does. */
-    public PemFile(String name, byte[] content) throws GeneralSecurityException {
+    /** The content is UTF-8, or UTF-16 with a byte order mark. Blocks are ASCII, so invalid bytes around them do no harm. */
+    public PemFile(String name, byte[] content) {
         this.name = name;
-        try {
-            this.text = TextFiles.decode(content);
+        try (BOMInputStream in = TextFiles.withoutMark(new ByteArrayInputStream(content))) {
+            this.text = IOUtils.toString(in, Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
         } catch (IOException e) {
-            throw new GeneralSecurityException(
-                    name + " is not PEM: " + e.getMessage()
-                            + ". If it is DER, convert it with 'openssl x509' or 'openssl pkey'",
-                    e);
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -61,7 +62,7 @@ public final class PemFile {
             }
         }
         if (found.isEmpty()) {
-            throw new GeneralSecurityException(name + " has no certificate in PEM (-----BEGIN CERTIFICATE-----)");
+            throw new GeneralSecurityException(name + " has no certificate in PEM (-----BEGIN CERTIFICATE-----). If it is DER, convert it with 'openssl x509'");
         }
         return found;
     }
@@ -83,7 +84,7 @@ public final class PemFile {
                 .filter(each -> each.group(1).endsWith(PKCS8))
                 .findFirst()
                 .orElseThrow(() -> new GeneralSecurityException(
-                        name + " has no private key in PEM (-----BEGIN PRIVATE KEY-----)"));
+                        name + " has no private key in PEM (-----BEGIN PRIVATE KEY-----). If it is DER, convert it with 'openssl pkey'"));
         String type = block.group(1);
         String algorithm = certified.getAlgorithm();
         if (!type.equals(PKCS8) && !type.equals(algorithm + " " + PKCS8)) {

@@ -77,6 +77,7 @@ final class PemFileTest {
         for (byte[] content : List.of(
                 ("\ufeff" + key.replace("\n", "\r\n")).getBytes(UTF_8),
                 key.getBytes(UTF_16),
+                ("Jürgen\n" + key).getBytes(ISO_8859_1),
                 key.replace("\n", "\n    ").strip().getBytes(UTF_8),
                 ("Bag Attributes\n    friendlyName: Jürgen-1\n" + key + "the end").getBytes(UTF_8),
                 (block("EC PARAMETERS", new byte[10]) + unwrapped(keys)).getBytes(UTF_8))) {
@@ -86,7 +87,6 @@ final class PemFileTest {
 
     @Test
     void whatCannotBeReadIsNamed() {
-        assertThat(fault(("Jürgen\n" + pkcs8(keys)).getBytes(ISO_8859_1)), containsString("save the file as UTF-8"));
         assertThat(fault(keys.getPrivate().getEncoded()), containsString("If it is DER, convert it"));
         assertThat(fault(pkcs8(keys("Ed25519")).getBytes(UTF_8)), containsString("its key is not an EC key"));
         assertThat(

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.cli.EmbeddedCli;
@@ -265,7 +266,7 @@ class StoreBackupIT {
                     node.api()
                             .post("/backups/restore", "{\"topics\":[\"jobs\"]}")
                             .text(),
-                    containsString(at));
+                    stringContainsInOrder(at.substring("--at ".length()) + ": topic jobs", "\"suggestions\":[\"at\"]"));
             assertThat(
                     cli(node, "restore file:DIR/store --topic jobs --no-groups " + at),
                     containsString("Queue jobs is paused"));

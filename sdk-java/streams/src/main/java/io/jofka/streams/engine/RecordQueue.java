@@ -207,7 +207,7 @@ final class RecordQueue {
                 .putInt(lastSeen.size());
         lastSeen.forEach(
                 (writer, place) -> bytes.putLong(writer).putLong(place[0]).putInt((int) place[1]));
-        // earlier versions ignore what follows
+        // the positions that earlier versions stored end here
         bytes.putLong(newestMs).putInt(fingerprint().lastHash()).putInt(partitions);
         watermarks.forEach((writer, watermark) -> bytes.putInt(writer).putLong(watermark));
         if (repartition == null && id != null) {

@@ -24,7 +24,7 @@ public final class MemberExchange implements AutoCloseable {
     private static final long EVERY_NANOS = Duration.ofMillis(900).toNanos();
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
-    /** Older nodes do not have the operation, and the user may not have the right. */
+    /** The user may not have the right. */
     private static final Duration AFTER_REJECTION = Duration.ofMinutes(1);
 
     private static final int HOLD_MS = 1_000;

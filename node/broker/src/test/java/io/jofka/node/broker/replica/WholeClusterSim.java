@@ -40,9 +40,11 @@ class WholeClusterSim {
         PinnedSeeds.assertReach(
                 Arrays.stream(Mark.values()).filter(Mark::isOfQuorum).toList(),
                 seed -> ReplicaRun.of(seed, Planted.NOTHING, true).keySet(),
+                1,
                 6,
                 9,
-                26,
+                13,
+                21,
                 58);
     }
 
