@@ -75,7 +75,7 @@ final class PemFileTest {
     void filesAreReadAsPeopleSaveThem() throws GeneralSecurityException {
         String key = pkcs8(keys);
         for (byte[] content : List.of(
-                ("\ufeff" + key.replace("\n", "\r\n")).getBytes(UTF_8),
+                ((char) 0xfeff + key.replace("\n", "\r\n")).getBytes(UTF_8),
                 key.getBytes(UTF_16),
                 ("Jürgen\n" + key).getBytes(ISO_8859_1),
                 key.replace("\n", "\n    ").strip().getBytes(UTF_8),
