@@ -62,7 +62,9 @@ public final class PemFile {
             }
         }
         if (found.isEmpty()) {
-            throw new GeneralSecurityException(name + " has no certificate in PEM (-----BEGIN CERTIFICATE-----). If it is DER, convert it with 'openssl x509'");
+            throw new GeneralSecurityException(
+                    name
+                            + " has no certificate in PEM (-----BEGIN CERTIFICATE-----). If it is DER, convert it with 'openssl x509'");
         }
         return found;
     }
@@ -83,8 +85,10 @@ public final class PemFile {
                 .results()
                 .filter(each -> each.group(1).endsWith(PKCS8))
                 .findFirst()
-                .orElseThrow(() -> new GeneralSecurityException(
-                        name + " has no private key in PEM (-----BEGIN PRIVATE KEY-----). If it is DER, convert it with 'openssl pkey'"));
+                .orElseThrow(
+                        () -> new GeneralSecurityException(
+                                name
+                                        + " has no private key in PEM (-----BEGIN PRIVATE KEY-----). If it is DER, convert it with 'openssl pkey'"));
         String type = block.group(1);
         String algorithm = certified.getAlgorithm();
         if (!type.equals(PKCS8) && !type.equals(algorithm + " " + PKCS8)) {

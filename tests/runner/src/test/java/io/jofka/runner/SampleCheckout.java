@@ -11,9 +11,7 @@ import java.util.List;
 record SampleCheckout(Path root) {
     SampleCheckout(Path root) {
         this.root = root;
-        write(
-                "pom.xml",
-                "<module>api</module>\n<module>node</module>\n<module>node/groups</module>\n");
+        write("pom.xml", "<module>api</module>\n<module>node</module>\n<module>node/groups</module>\n");
         write("api/pom.xml", "  <artifactId>api</artifactId>\n");
         write("node/groups/pom.xml", "  <artifactId>groups</artifactId>\n      <artifactId>api</artifactId>\n");
         write("node/pom.xml", "  <artifactId>node</artifactId>\n      <artifactId>groups</artifactId>\n");
