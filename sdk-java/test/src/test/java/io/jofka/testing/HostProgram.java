@@ -69,7 +69,7 @@ final class HostProgram {
             System.exit(1);
         });
         // sets a system property
-        var unused = TimeZone.getDefault();
+        var _ = TimeZone.getDefault();
         List<LogRecord> lines = captureLog();
         Map<Object, Object> properties = new HashMap<>(System.getProperties());
         Map<String, String> loggers = configuredLoggers();

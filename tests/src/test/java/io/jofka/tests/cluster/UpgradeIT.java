@@ -111,7 +111,9 @@ class UpgradeIT {
                 "upgrade-controller",
                 2,
                 options -> options.withLongSessions()
-                        .withProperty(peers, options.properties().get(peers).replaceAll(",.*", "")),
+                        .withProperty(
+                                peers,
+                                options.properties().getOrDefault(peers, "").replaceAll(",.*", "")),
                 older)) {
             cluster.createTopic("upgraded", 1, 2, Map.of());
             List<String> keys = new ArrayList<>();

@@ -3,7 +3,6 @@ package io.jofka.testing.isolation;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ public final class DateTimer extends Timer {
             update.run();
             thread = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("jofka-http-date").daemon().factory());
-            Future<?> unused = thread.scheduleAtFixedRate(() -> update.run(), 1, 1, TimeUnit.SECONDS);
+            var _ = thread.scheduleAtFixedRate(() -> update.run(), 1, 1, TimeUnit.SECONDS);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jofka.node.queues.rest;
 
-import com.google.common.collect.Maps;
 import io.jofka.api.Units;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushAttempt;
@@ -32,7 +31,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -96,9 +96,13 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 queue.definition().hasPush() ? push(queue, known.getPush(), null) : null,
                 (known.getUnscanned() > 0 || removed.isEstimate()) ? Boolean.TRUE : null,
                 removed.records() > 0 ? Long.valueOf(removed.records()) : null,
-                partitions == null
-                        ? null
-                        : Maps.filterValues(Maps.asMap(configs.keySet(), Units::unitOf), Objects::nonNull));
+                partitions == null ? null : units(configs.keySet()));
+    }
+
+    private static Map<String, String> units(Set<String> names) {
+        Map<String, String> units = new TreeMap<>();
+        names.forEach(name -> Optional.ofNullable(Units.unitOf(name)).ifPresent(unit -> units.put(name, unit)));
+        return units;
     }
 
     /** Paths and queries often contain a token, so only those who may change the URL see them. */
