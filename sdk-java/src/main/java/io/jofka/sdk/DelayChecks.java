@@ -40,7 +40,9 @@ final class DelayChecks {
                 .asRepeatable();
         // whatever else is wrong with this record says nothing about the real one
         HttpResponse response = nodes.call(dryRun, problem -> problem.status() == 400 || problem.status() == 422);
-        if (!response.isOk() && response.text().contains("/delayMs")) {
+        if (!response.isOk()
+                && response.problem().errors().stream()
+                        .anyMatch(error -> error.pointer().endsWith("/delayMs"))) {
             throw new ProblemException(response.problem());
         }
         allowedMs.merge(topic, delayMs, Math::max);

@@ -9,8 +9,11 @@ import org.apache.hc.client5.http.impl.io.DefaultManagedHttpClientConnection;
 import org.apache.hc.client5.http.impl.io.LenientHttpResponseParser;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpMessage;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
 import org.apache.hc.core5.http.io.SessionInputBuffer;
+import org.apache.hc.core5.http.message.LazyLaxLineParser;
 import org.apache.hc.core5.util.CharArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +32,16 @@ final class WebhookConnection extends DefaultManagedHttpClientConnection {
             Http1Config.copy(HEAD).setMaxHeaderCount(8).build();
 
     WebhookConnection() {
-        super("webhook", null, null, BODY, null, null, null, _ -> new Parser());
+        super("webhook", null, null, BODY, WebhookConnection::bodyLength, null, null, _ -> new Parser());
+    }
+
+    /** The status counts even if the headers give the body no valid length. Its bytes are then stray. */
+    private static long bodyLength(HttpMessage response) {
+        try {
+            return DefaultContentLengthStrategy.INSTANCE.determineLength(response);
+        } catch (HttpException _) {
+            return 0;
+        }
     }
 
     /** The library's own test waits for a millisecond, which is too long for each request. */
@@ -46,7 +58,7 @@ final class WebhookConnection extends DefaultManagedHttpClientConnection {
         private boolean followsInterim;
 
         Parser() {
-            super(HEAD);
+            super(new LazyLaxLineParser(), null, HEAD);
         }
 
         @Override

@@ -218,6 +218,19 @@ class WebhookClientTest {
     }
 
     @Test
+    void theStatusCountsDespiteIrregularHeaders() throws IOException {
+        for (String rest : List.of(
+                "Content-Length: 2|Content-Length: 2||ok",
+                "Content-Length: two||ok",
+                "Transfer-Encoding: chunked|Transfer-Encoding: chunked||2|ok|0||",
+                "Transfer-Encoding: identity||ok",
+                "X-A : b|Content-Length: 0||")) {
+            assertThat(rest, post("HTTP/1.1 200 OK|" + rest).status(), is(200));
+            assertThat(rest, post("HTTP/1.1 500 No|Content-Length: 0||").status(), is(500));
+        }
+    }
+
+    @Test
     void allFormsOfDatesAreUnderstood() throws IOException {
         for (String date : List.of(
                 "Thu, 01 Jan 2099 00:01:00 GMT", "Thursday, 01-Jan-60 00:01:00 GMT", "Thu Jan  1 00:01:00 2099")) {

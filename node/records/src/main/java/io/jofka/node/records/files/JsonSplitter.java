@@ -100,7 +100,7 @@ final class JsonSplitter {
             skipTo(invalid.getLocation() == null ? taken : invalid.getLocation().getCharOffset());
             throw new InvalidFile(
                     parser.getParsingContext().inRoot()
-                            ? "Invalid JSON: expected a value, such as an object in braces or a string in double quotes."
+                            ? "Invalid JSON: expected a value, such as an object in braces or a string in double quotes. Outside an array, values have no commas between them."
                             : isAtEnd
                                     ? "The array is not closed; the file may be cut off."
                                     : "Invalid JSON: expected a value, with one comma between two elements of the array.");
