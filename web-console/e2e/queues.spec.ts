@@ -59,7 +59,7 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   };
   await filter('Only this failure', 'MOVED');
   await expect(page.getByRole('cell', { name: '550' })).toHaveCount(1);
-  await preview('Redrive all matching…', 'Requeue: workers get 1 record without further delay.');
+  await preview('Redrive all matching…', 'Workers get 1 record again.');
   await filter('Only this failure', '');
   await filter('Contains', 'USER-6@');
   await expect(page.getByText('Found 1 in 3 records.')).toBeVisible();
@@ -67,12 +67,12 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   await expect(page.getByRole('cell', { name: '550' })).toHaveCount(3);
   await page.getByLabel('Select all listed records').check();
   await page.getByLabel(`Select record ${queue}:0:6`).uncheck();
-  await preview('Discard 2 selected…', 'Cancel: the queue forgets 2 records.');
+  await preview('Discard 2 selected…', 'The queue forgets 2 records.');
   await page.getByLabel('Select all listed records').check();
   await page.getByLabel('Select all listed records').uncheck();
 
   await page.getByRole('button', { name: 'Redrive all…' }).click();
-  await expect(page.getByText('Requeue: workers get 3 records without further delay.')).toBeVisible();
+  await expect(page.getByText('Workers get 3 records again.')).toBeVisible();
   await page.getByRole('dialog').getByRole('button', { name: 'Redrive', exact: true }).click();
   await page.getByRole('button', { name: '27 ready' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
@@ -85,9 +85,9 @@ test('a queue shows its records by state, and dead ones are redriven', async ({ 
   await page.getByRole('button', { name: '5 delayed' }).click();
   await page
     .getByRole('row', { name: `${queue}:0:0` })
-    .getByRole('button', { name: 'Discard…' })
+    .getByRole('button', { name: 'Cancel…' })
     .click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Discard', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Remove from the queue' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await page.getByLabel('Topic, partition and offset').fill(`${queue}:0:0`);
   await expect(page.getByText('It is cancelled after 0 attempts.')).toBeVisible();

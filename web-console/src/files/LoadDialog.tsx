@@ -99,7 +99,7 @@ export default function LoadDialog({ topic, close }: { topic: string; close: () 
       </fieldset>
       {checked?.notes.map((note, at) => (
         <div key={note} className="notice">
-          {withControls(note, checked.noteSuggestions[at])}
+          {withControls(note, checked.noteSuggestions?.[at])}
         </div>
       ))}
       {checked?.preview && <LoadPreview samples={checked.preview} />}

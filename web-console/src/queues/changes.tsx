@@ -4,26 +4,25 @@ import { plural } from '../ui/numbers';
 import { PlanDialog } from '../ui/PlanDialog';
 
 export interface Change {
-  operation: 'redrive' | 'discard';
+  verb: 'redrive' | 'discard';
+  name: string;
   state: string;
   body: Schema['DeadRecords'];
 }
 
-const names = { redrive: 'Redrive', discard: 'Discard' };
-const both = ['redrive', 'discard'] as const;
-const operations: Record<string, readonly Change['operation'][]> = {
-  ready: ['discard'],
-  delayed: both,
-  dying: both,
-  dead: both,
-};
+const ofDead = [
+  ['redrive', 'Redrive'],
+  ['discard', 'Discard'],
+] as const;
 
-/** By the verb that the node names in its dry run. */
-const effects: Record<string, (records: string) => string> = {
-  cancel: (records) => `Cancel: the queue forgets ${records}. The topic keeps them.`,
-  purge: (records) => `Purge: the queue forgets ${records}. The topic keeps them.`,
-  'run-now': (records) => `Run now: workers get ${records} at once.`,
-  requeue: (records) => `Requeue: workers get ${records} without further delay.`,
+const changesByState: Record<string, readonly (readonly [Change['verb'], string])[]> = {
+  ready: [['discard', 'Cancel']],
+  delayed: [
+    ['redrive', 'Run'],
+    ['discard', 'Cancel'],
+  ],
+  dying: ofDead,
+  dead: ofDead,
 };
 
 /** Offers what can be done with records in this state. */
@@ -43,14 +42,14 @@ export function ChangeButtons({
 }) {
   return (
     <span className="bar" style={{ flexWrap: 'nowrap' }}>
-      {operations[state]?.map((operation) => (
+      {changesByState[state]?.map(([verb, name]) => (
         <Action
-          key={operation}
+          key={verb}
           needs={['read', 'group', queue]}
-          danger={operation === 'discard' && scope !== ''}
-          onClick={() => begin({ operation, state, body })}
+          danger={verb === 'discard' && scope !== ''}
+          onClick={() => begin({ verb, name, state, body })}
         >
-          {`${names[operation]}${scope && ` ${scope}`}…`}
+          {`${name}${scope && ` ${scope}`}${name === 'Run' ? ' now' : ''}…`}
         </Action>
       ))}
     </span>
@@ -59,30 +58,32 @@ export function ChangeButtons({
 
 export function ChangeDialog({
   queue,
-  change: { operation, state, body },
+  change: { verb, name, state, body },
   close,
 }: {
   queue: string;
   change: Change;
   close: () => void;
 }) {
-  const discards = operation === 'discard';
+  const discards = verb === 'discard';
   return (
     <PlanDialog<Schema['RecordCount']>
-      title={`${names[operation]} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}${body.reason ? ` whose failure contains “${body.reason}”` : ''}`}
-      action={names[operation]}
+      title={`${name} ${state} records of ${queue}${body.key ? ` with the key ${body.key}` : ''}${body.reason ? ` whose failure contains “${body.reason}”` : ''}`}
+      action={name === 'Cancel' ? 'Remove from the queue' : name}
       confirm={discards && body.records?.length !== 1 ? queue : undefined}
       close={close}
       call={(dryRun) => (fetch) =>
-        api.POST(`/api/v1/queues/{queue}/${operation}`, {
+        api.POST(`/api/v1/queues/{queue}/${verb}`, {
           params: { path: { queue }, query: { dryRun: dryRun || undefined } },
           body,
           fetch,
         })
       }
-      plan={({ verb = '', records, locked, failed, uncommitted }) => (
+      plan={({ records, locked, failed, uncommitted }) => (
         <div className={`notice${discards ? ' down' : ''}`}>
-          {effects[verb]?.(plural(records, 'record'))}
+          {discards
+            ? `The queue forgets ${plural(records, 'record')}. The topic keeps them.`
+            : `Workers get ${plural(records, 'record')} ${name === 'Run' ? 'now' : 'again'}.`}
           {locked ? ` It leaves ${plural(locked, 'record')} that workers have.` : ''}
           {failed ? ` It leaves ${plural(failed, 'dying record')}.` : ''}
           {uncommitted ? ` It leaves ${plural(uncommitted, 'record')} in or behind an open transaction.` : ''}

@@ -53,14 +53,14 @@ public record ParsedTime(
     private static final Pattern AGO = Pattern.compile("-?(\\d[\\d.]{0,20} ?[a-z]{1,7})( ago)?");
 
     /**
-     * Reads a time or a time ago, such as -5m, 1h or 2 days ago. Empty if the text is neither, or has several meanings.
+     * Reads a time or a time ago, such as -5m or 2 days ago. Empty if the text is neither, or has several meanings, as 5m has.
      *
      * @param zone of a text without an offset. Without one, a date begins in UTC, and a time needs an offset
      */
     public static Optional<Instant> instant(String text, long nowMs, @Nullable ZoneId zone) {
         Matcher ago = AGO.matcher(text);
         try {
-            if (ago.matches()) {
+            if (ago.matches() && (text.startsWith("-") || text.endsWith(" ago"))) {
                 return Optional.of(Instant.ofEpochMilli(Math.max(0, nowMs - Units.durationMs(ago.group(1)))));
             }
             // only an instant can have a leap second, the hour 24, or a year beyond 9999

@@ -78,7 +78,7 @@ public final class PemFile {
      */
     public PrivateKey privateKey(PublicKey certified) throws GeneralSecurityException {
         String convert = "'openssl pkey -in " + name + "'";
-        if (text.contains("ENCRYPTED")) {
+        if (text.contains("BEGIN ENCRYPTED") || text.contains("Proc-Type: 4,ENCRYPTED")) {
             throw new GeneralSecurityException(
                     name + " is encrypted; " + convert + " prints the key without a password");
         }

@@ -60,12 +60,10 @@ public final class TextFiles {
     }
 
     /** Reads the byte order mark of UTF-8 or UTF-16, if there is one. */
-    @SuppressWarnings("exports") // only nodes call it
-    public static BOMInputStream withoutMark(InputStream in) throws IOException {
-        return BOMInputStream.builder()
-                .setInputStream(in)
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-                .get();
+    // only nodes call it from outside; an application of the SDK may bring a Commons IO that has no builder
+    @SuppressWarnings({"exports", "deprecation"})
+    public static BOMInputStream withoutMark(InputStream in) {
+        return new BOMInputStream(in, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
     }
 
     /** What is wrong with a file, without its name. Many exceptions of the JDK have only the name as their message. */

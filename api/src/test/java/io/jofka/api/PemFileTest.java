@@ -77,6 +77,7 @@ final class PemFileTest {
         for (byte[] content : List.of(
                 ((char) 0xfeff + key.replace("\n", "\r\n")).getBytes(UTF_8),
                 key.getBytes(UTF_16),
+                ("# UNENCRYPTED key\n" + key).getBytes(UTF_8),
                 ("Jürgen\n" + key).getBytes(ISO_8859_1),
                 key.replace("\n", "\n    ").strip().getBytes(UTF_8),
                 ("Bag Attributes\n    friendlyName: Jürgen-1\n" + key + "the end").getBytes(UTF_8),

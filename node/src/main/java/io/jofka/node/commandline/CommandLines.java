@@ -21,7 +21,10 @@ public final class CommandLines {
     private static int report(ParameterException mistake) {
         CommandLine command = mistake.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("jofka: " + mistake.getMessage());
+        err.println(
+                mistake instanceof UnmatchedArgumentException extra && !extra.isUnknownOption()
+                        ? "jofka: too many arguments: " + String.join(" ", extra.getUnmatched())
+                        : "jofka: " + mistake.getMessage());
         UnmatchedArgumentException.printSuggestions(mistake, err);
         Help help = command.getHelp();
         err.print(help.synopsisHeading() + help.synopsis(help.synopsisHeadingLength()));

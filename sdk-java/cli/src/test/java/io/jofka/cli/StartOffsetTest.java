@@ -25,6 +25,7 @@ class StartOffsetTest {
         "-5, -5",
         "1767225600000, 2026-01-01T00:00:00Z",
         "2026-01-01T00:00:00Z, 2026-01-01T00:00:00Z",
+        "31.01.2026 08:00Z, 2026-01-31T08:00:00Z",
     })
     void aNumberIsAnOffsetWhereThereIsOneAndElseATime(String text, String found) {
         assertThat(StartOffset.of(text).within(SPANS).text(), is(found));
@@ -39,7 +40,7 @@ class StartOffsetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "1.5", "2026-02-31", "31.01.2026"})
+    @ValueSource(strings = {"yesterday", "1.5", "2026-02-31", "01/02/2026", "31.01.26"})
     void whatIsNoPlaceIsRefused(String text) {
         assertThrows(IllegalArgumentException.class, () -> StartOffset.of(text));
     }

@@ -107,7 +107,7 @@ class JobsIT {
                     () -> stored("waited-sized").isEmpty());
         }
         String replay = "{'state':'done','finishedSince':'-1h'}";
-        assertThat(queue.post("/redrive?dryRun=true", replay).text(), containsString("\"records\":1}"));
+        assertThat(queue.post("/redrive?dryRun=true", replay).text(), containsString("\"records\":1,"));
         cli("config set --topic waited retention.ms=1");
         Await.until(
                 TestQueue.DEADLINE,

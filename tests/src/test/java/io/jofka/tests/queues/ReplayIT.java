@@ -203,7 +203,9 @@ class ReplayIT {
         assertThat(
                 queue.post("/redrive", since.formatted(minute.plusSeconds(1))).text(),
                 containsString("splits a minute"));
-        assertThat(queue.post("/redrive?dryRun=true", since.formatted("-1h")).text(), is("{\"records\":2}"));
+        assertThat(
+                queue.post("/redrive?dryRun=true", since.formatted("-1h")).text(),
+                is("{\"records\":2,\"verb\":\"requeue\"}"));
         node.api()
                 .post("/topics/unsure/partitions/0/truncate", "{\"beforeOffset\":3}")
                 .orFail();
@@ -211,13 +213,13 @@ class ReplayIT {
             assertThat(
                     queue.post("/redrive?dryRun=true", "{'state':'done'," + selection + "}")
                             .text(),
-                    is("{\"incomplete\":true,\"records\":1}"));
+                    is("{\"incomplete\":true,\"records\":1,\"verb\":\"requeue\"}"));
         }
         assertThat(
                 "a deleted job may have been hurried",
                 queue.post("/redrive?dryRun=true", "{'state':'done','dueSince':'2100-01-01'}")
                         .text(),
-                is("{\"incomplete\":true,\"records\":0}"));
+                is("{\"incomplete\":true,\"records\":0,\"verb\":\"requeue\"}"));
         assertThat(
                 node.api()
                         .send(
@@ -274,7 +276,9 @@ class ReplayIT {
         TestQueue queue = TestQueue.create(node.api(), "backlog", 1, "'queue.order':'key'," + SLOW);
         queue.produce(1_200, i -> "{'key':'k" + i + "'}");
         String job = "{'records':[{'topic':'backlog','partition':0,'offset':%d}]}";
-        assertThat(queue.post("/discard?dryRun=true", job.formatted(900)).text(), is("{\"records\":1}"));
+        assertThat(
+                queue.post("/discard?dryRun=true", job.formatted(900)).text(),
+                is("{\"records\":1,\"verb\":\"cancel\"}"));
         assertThat(queue.post("/discard", job.formatted(1_100)).status(), is(412));
         assertThat(queue.describe().toString(), not(containsString("blocked")));
         cli("queue configure backlog queue.order=none");
@@ -334,7 +338,7 @@ class ReplayIT {
         Await.until(
                 TestQueue.DEADLINE,
                 "the hold covers the period",
-                () -> queue.post("/redrive?dryRun=true", period).text().equals("{\"records\":2}"));
+                () -> queue.post("/redrive?dryRun=true", period).text().equals("{\"records\":2,\"verb\":\"requeue\"}"));
     }
 
     @Test
@@ -363,7 +367,7 @@ class ReplayIT {
                     () -> jobs(queue, 5).stream().allMatch(job -> job.matches("(done|excluded).*")));
             assertThat(posts.getFirst(), containsString("job4"));
             String replay = "{'state':'done','finishedSince':'-1h'}";
-            assertThat(queue.post("/redrive?dryRun=true", replay).text(), is("{\"records\":3}"));
+            assertThat(queue.post("/redrive?dryRun=true", replay).text(), is("{\"records\":3,\"verb\":\"requeue\"}"));
             queue.put("/push", push.formatted("true")).orFail();
             assertThat(queue.post("/redrive", replay).text(), is("{\"records\":3}"));
         }

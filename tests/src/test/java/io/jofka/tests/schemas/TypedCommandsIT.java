@@ -245,7 +245,7 @@ class TypedCommandsIT {
         assertThat(
                 cli.feed(dump + json("{'value':{'id':'a','total':1}}"), "produce json -f json")
                         .failed(6),
-                containsString("line 4"));
+                containsString("Line 4"));
     }
 
     @Test

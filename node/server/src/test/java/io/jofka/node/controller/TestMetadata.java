@@ -1,6 +1,5 @@
 package io.jofka.node.controller;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.EffectiveConfigs;
 import java.lang.reflect.Proxy;
@@ -43,8 +42,9 @@ public final class TestMetadata {
                 cluster,
                 quorum,
                 access,
-                (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.AdminResult<>(
-                        0, List.of(Outcome.rejected(Fault.FEATURE_OFF, "The test has no tables.")))),
+                // accepts changes of tables, and keeps none
+                (_, _, _, _) -> CompletableFuture.completedFuture(
+                        new TopicAdmin.AdminResult<>(0, List.of(new Outcome.Ok<>(0L)))),
                 unused(RemoteCommits.class),
                 unused(RestoreSteps.class),
                 new MetadataHistory());
