@@ -100,6 +100,11 @@ public record ParsedTime(
         return AGO.matcher(text).matches();
     }
 
+    /** Turns 1h into -1h, for a place where a duration can only mean a time ago. Other text stays. */
+    public static String signed(String text) {
+        return isAgo(text) && !text.startsWith("-") ? "-" + text : text;
+    }
+
     /** Whether the text is a date without a time. */
     public static boolean isDate(String text) {
         return parse(text).filter(parts -> parts.time.isEmpty()).isPresent();

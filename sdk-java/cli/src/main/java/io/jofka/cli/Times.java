@@ -14,7 +14,7 @@ final class Times {
 
     /** Dates and times without an offset are in the zone of the clock. Empty if the text is no time. */
     static Optional<Instant> parse(String text, Clock clock) {
-        return ParsedTime.instant(signed(text), clock.millis(), clock.getZone());
+        return ParsedTime.instant(ParsedTime.signed(text), clock.millis(), clock.getZone());
     }
 
     /** For an inclusive upper bound: a date becomes its last millisecond, and other text stays. */
@@ -24,12 +24,7 @@ final class Times {
 
     /** Like {@link #normalized}, but leaves a time ago to the node. */
     static String keepingAgo(String text) {
-        return ParsedTime.isAgo(text) ? signed(text) : normalized(text);
-    }
-
-    /** A time ago needs no sign here, since it would look like an option. */
-    private static String signed(String text) {
-        return ParsedTime.isAgo(text) && !text.startsWith("-") ? "-" + text : text;
+        return ParsedTime.isAgo(text) ? ParsedTime.signed(text) : normalized(text);
     }
 
     /** A time as the node expects it; other text stays. */

@@ -1,5 +1,6 @@
 package io.jofka.node.backup.restore;
 
+import io.jofka.api.ParsedTime;
 import io.jofka.api.model.BackupChoice;
 import io.jofka.api.model.Finding;
 import io.jofka.node.backup.proto.Backup;
@@ -68,7 +69,7 @@ final class BackupChooser {
 
     static long timeMs(String pointer, String text, long nowMs) {
         try {
-            return OffsetSpec.time("at", text, nowMs);
+            return OffsetSpec.time("at", ParsedTime.signed(text), nowMs);
         } catch (ProblemException e) {
             throw BodyFields.invalid(
                     pointer, "The time must have a zone, as 2026-03-01T12:00:00Z, or be a time ago such as 1h.");
