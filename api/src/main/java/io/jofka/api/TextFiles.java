@@ -62,7 +62,7 @@ public final class TextFiles {
     /** Reads the byte order mark of UTF-8 or UTF-16, if there is one. */
     // only nodes call it from outside; an application of the SDK may bring a Commons IO that has no builder
     @SuppressWarnings({"exports", "deprecation"})
-    public static BOMInputStream withoutMark(InputStream in) {
+    public static BOMInputStream withoutMark(InputStream in) throws IOException {
         return new BOMInputStream(in, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
     }
 
