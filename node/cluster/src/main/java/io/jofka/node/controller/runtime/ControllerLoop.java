@@ -102,9 +102,13 @@ final class ControllerLoop implements MetadataLog.Listener {
         log.start(this);
     }
 
-    /** Completes with the first known leader, after everything committed before its election is applied here. */
+    /** Completes with the first known leader. Only if that is this node, all that was committed before is applied here. */
     CompletableFuture<Integer> firstLeader() {
         return firstLeader;
+    }
+
+    boolean hasEnded() {
+        return ended;
     }
 
     /** The active controller known to this node, -1 if there is none. */

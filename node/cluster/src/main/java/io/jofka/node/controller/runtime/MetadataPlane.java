@@ -50,6 +50,8 @@ import java.util.function.Consumer;
  * #start}, then {@link #register} once the listeners are bound, and finally {@link #close}.
  */
 public final class MetadataPlane implements AutoCloseable {
+    private static final int CATCH_UP_PAUSE_MS = 100;
+
     private final MetadataPlaneConfig config;
     private final MetadataLog log;
     private final UUID incarnation;
@@ -161,7 +163,7 @@ public final class MetadataPlane implements AutoCloseable {
     }
 
     /**
-     * Opens the log and returns when there is an active controller and all committed records are applied here. Throws
+     * Opens the log and returns when there is an active controller and the metadata has the minimum level. Throws
      * {@link io.jofka.node.consensus.UnusableMetadataDirectoryException} if the metadata folder cannot be used, and {@link
      * IllegalStateException} if no leader is elected in time or the cluster is too old for this node to join.
      */
@@ -189,8 +191,20 @@ public final class MetadataPlane implements AutoCloseable {
     }
 
     /** The minimum level stops every node that does not support it, and cannot be undone, so none of them may be running. */
-    private void raiseToMinimumLevel() throws InterruptedException, ExecutionException {
-
+    private void raiseToMinimumLevel() throws InterruptedException, ExecutionException, TimeoutException {
+        // a follower learns of its leader before it has applied the log, and with it the registrations
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.startTimeoutMs());
+        while (!images.catchUp(config.heartbeats().sessionMs())) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new TimeoutException();
+            } else if (loop.hasEnded()) {
+                throw new IllegalStateException("there is no active controller");
+            }
+            var _ = images.await(Long.MAX_VALUE, CATCH_UP_PAUSE_MS);
+        }
+        if (images.image().metadataLevel() >= MetadataLevel.MINIMUM) {
+            return;
+        }
         List<Integer> outdated = heartbeats.outdatedNodes().get();
         if (!outdated.isEmpty()) {
             throw new IllegalStateException("The nodes " + outdated
