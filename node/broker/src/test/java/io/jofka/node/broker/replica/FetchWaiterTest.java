@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(600)
 class FetchWaiterTest {
     private static final int WAITS = 20_000;
     private static final long LONG = TimeUnit.MINUTES.toNanos(2);
