@@ -235,7 +235,7 @@ class JobSelectionIT {
                         "{'records':[{'topic':'verbs','partition':0,'offset':0}]}", "run-now cancel",
                         "{'state':'ready','key':'k'}", "run-now cancel",
                         "{'state':'dead','reason':'timeout'}", "requeue cancel",
-                        "{'dueSince':'1h'}", "requeue cancel")
+                        "{'dueSince':'-1h'}", "requeue cancel")
                 .forEach((body, verbs) -> assertThat(
                         body, verb(queue, "/redrive", body) + " " + verb(queue, "/discard", body), is(verbs)));
     }

@@ -20,7 +20,7 @@ class LauncherTest {
             status --wipe                | 1 | Unknown option: '--wipe'
             status --dir=                | 1 | --dir needs a folder
             kill                         | 1 | Missing required parameter: 'NODE'
-            stop 1 2                     | 1 | Unmatched argument
+            stop 1 2                     | 1 | too many arguments: 2
             restart 1 a=b --dir=@x c=d   | 1 | there is no cluster in
             recover 1 --attempt 2        | 1 | Unknown option
             up --nodes 3 --nodes 5       | 1 | only once
