@@ -17,7 +17,13 @@ public final class NoQueues {
         QueueCoordination queues = new QueueCoordination(
                 platform,
                 platform.partitions().fetch(),
-                kind -> new ShardedTopic<>(platform.node(), platform.metadata(), kind, _ -> Optional.empty(), 1, 1),
+                kind -> {
+                    var shards =
+                            new ShardedTopic<>(platform.node(), platform.metadata(), kind, _ -> Optional.empty(), 1, 1);
+                    // an open topic would repeat each request until its timeout
+                    shards.close();
+                    return shards;
+                },
                 1);
         Queues.serve(platform, extensions, new QueueAdmin(platform, queues, groups), Destinations.of("", ""));
     }
