@@ -3,11 +3,17 @@ package io.jofka.node.groups;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.coordinator.AuditedGroups;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupCoordination;
+import io.jofka.node.groups.coordinator.GroupKind;
+import io.jofka.node.groups.coordinator.IdleOffsets;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.kafka.GroupApis;
 import io.jofka.node.groups.message.GroupSettings;
@@ -27,6 +33,7 @@ import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.List;
 
 /** Groups of all protocols and their committed offsets, over REST and the Kafka protocol. */
@@ -46,7 +53,7 @@ public final class Groups implements NodeFeature {
                             "7d",
                             1000,
                             3650 * Setting.DAY_MS,
-                            "How long committed offsets are kept after a group becomes empty."),
+                            "How long the offsets of an idle group are kept at least. After that, they expire if their records are deleted, or if the node needs their memory."),
                     Setting.duration(
                             "jofka.groups.expiry-interval",
                             "10m",
@@ -65,9 +72,20 @@ public final class Groups implements NodeFeature {
     private Groups(FeatureContext node) {
         Platform platform = node.platform();
         this.config = config(node.settings(), platform.metadata().configs());
+        OffsetService offsets = platform.partitions().offsets();
+        GroupKind kind = new GroupKind(
+                config,
+                new IdleOffsets(platform.node(), partition -> logStart(offsets, partition), Thread::startVirtualThread));
         this.coordination = new GroupCoordination(
-                platform.node(), node.broker(), platform.metadata(), platform.net(), config, node.expectedBrokers());
+                platform.node(), node.broker(), platform.metadata(), platform.net(), kind, node.expectedBrokers());
         serve(platform, node.extensions(), coordination);
+    }
+
+    private static long logStart(OffsetService offsets, TopicPartition partition) {
+        return offsets.find(partition, new OffsetService.Query.Earliest(), Isolation.READ_UNCOMMITTED, -1)
+                        instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset start)
+                ? start.offset()
+                : 0;
     }
 
     /** Registers the operations on the groups of these coordinators. */

@@ -13,6 +13,7 @@ import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupKind;
 import io.jofka.node.groups.coordinator.MemoryLog;
 import io.jofka.node.groups.coordinator.MovingLead;
+import io.jofka.node.groups.machine.ExpiryAction.Check;
 import io.jofka.node.groups.machine.GroupMachine;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRequest;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Committed offsets of applications that run from time to time. Machines sleep, clocks are changed and coordinators
- * move, but no offset may expire before its retention time. {@code -Dseed=} runs one seed, {@code -Dseeds=} sets
+ * move, and memory is always short, but no offset may expire before its retention time. {@code -Dseed=} runs one seed, {@code -Dseeds=} sets
  * their number.
  */
 final class LoadedShardSim {
@@ -67,6 +68,7 @@ final class LoadedShardSim {
     private final MemoryLog log = new MemoryLog();
     private final Map<String, Long> committed = new HashMap<>();
     private int expired;
+    private boolean isChecking;
     private LoadedShard<GroupRequest<?>, GroupRecord> shard;
 
     LoadedShardSim() {
@@ -78,7 +80,7 @@ final class LoadedShardSim {
         GroupMachine<PendingRequest<GroupRequest<?>>> loaded = new GroupMachine<>(SETTINGS);
         log.replay(loaded::replay, loaded::replayLoss, () -> {});
         return new LoadedShard<>(
-                new GroupKind(CoordinatorConfig.defaults()),
+                new GroupKind(CoordinatorConfig.defaults(), (action, _, _) -> isChecking |= action instanceof Check),
                 GroupKind.hosted(loaded),
                 log,
                 new ClusterGroupTopics(
@@ -102,6 +104,10 @@ final class LoadedShardSim {
             machine.nanos += 1_000_000_000;
             shard.elapsed();
             shard.flush();
+            if (isChecking) {
+                isChecking = false;
+                var _ = ask(new GroupRequest.ExpireOffsets(Map.of(), Long.MAX_VALUE));
+            }
         }
     }
 

@@ -35,15 +35,14 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
             Broker broker,
             MetadataServices metadata,
             Network net,
-            CoordinatorConfig config,
+            GroupKind kind,
             int expectedBrokers) {
-        GroupKind kind = new GroupKind(config);
         this.offsets = new ShardedTopic<>(
                 node,
                 metadata,
                 kind,
                 RebalanceNotifier.of(PartitionShardLog.of(broker, GroupKind.CODEC), node.events()),
-                config.shards(),
+                kind.config().shards(),
                 expectedBrokers);
         CoordinatorMetrics metrics = offsets.metrics();
         ShardCoordinators<GroupRequest<?>, GroupRecord> shards = offsets.localCoordinators();

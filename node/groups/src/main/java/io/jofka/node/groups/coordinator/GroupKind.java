@@ -7,7 +7,9 @@ import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.coordinator.PendingRequest;
 import io.jofka.node.coordinator.ShardCodec;
 import io.jofka.node.coordinator.ShardKind;
+import io.jofka.node.coordinator.ShardLog;
 import io.jofka.node.coordinator.ShardWire;
+import io.jofka.node.groups.machine.ExpiryAction;
 import io.jofka.node.groups.machine.GroupMachine;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecordCodec;
@@ -24,12 +26,14 @@ import io.jofka.node.groups.message.RequestCodec;
 import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
 import io.jofka.node.shard.Topics;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Groups and their offsets. */
-public record GroupKind(CoordinatorConfig config)
+public record GroupKind(CoordinatorConfig config, Actions actions)
         implements ShardKind<GroupRequest<?>, GroupRecord>, ShardWire<GroupRequest<?>> {
     /** Uses the lane for long-running calls, because joins and heartbeats can wait at the coordinator. */
     public static final Network.Call CALL = new Network.Call("GROUP", Network.Lane.WAITING);
@@ -50,6 +54,22 @@ public record GroupKind(CoordinatorConfig config)
             return GroupRecordCodec.record(key, value);
         }
     };
+
+    /** Carries out the actions of the machines; see {@link ShardKind#execute}. */
+    @FunctionalInterface
+    public interface Actions {
+        void execute(ExpiryAction action, ShardLog<?> log, Consumer<GroupRequest<?>> result);
+    }
+
+    /** Groups whose idle offsets stay as long as their topics. */
+    public GroupKind(CoordinatorConfig config) {
+        this(config, (_, _, _) -> {});
+    }
+
+    @Override
+    public void execute(ShardAction action, ShardLog<GroupRecord> log, Consumer<GroupRequest<?>> result) {
+        actions.execute((ExpiryAction) action, log, result);
+    }
 
     @Override
     public String topic() {

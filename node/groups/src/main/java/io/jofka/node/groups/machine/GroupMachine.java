@@ -12,6 +12,7 @@ import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.DescribeStreams;
 import io.jofka.node.groups.message.GroupRequest.EndTransaction;
+import io.jofka.node.groups.message.GroupRequest.ExpireOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.JoinGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
@@ -125,6 +126,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
             case DescribeGroup describe -> groups.describe(step, ticket, describe.group());
             case ListGroups list -> groups.list(step, ticket, list);
             case DeleteGroup delete -> groups.delete(step, ticket, delete);
+            case ExpireOffsets expire -> expiry.expire(step, ticket, expire);
         }
     }
 
@@ -175,7 +177,7 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
             T ticket = Objects.requireNonNull(tickets.remove(given.ticket()), "a ticket was answered twice");
             replies.add(new Reply<>(ticket, given.outcome()));
         }
-        return new Effects<>(step.records, replies);
+        return new Effects<>(step.records, replies, step.actions);
     }
 
     /** The number of groups, and of the members of all groups. */

@@ -28,6 +28,7 @@ final class Step {
     final GroupShard shard;
     final List<GroupRecord> records = new ArrayList<>();
     final List<PendingReply> replies = new ArrayList<>();
+    final List<ExpiryAction> actions = new ArrayList<>(0);
     /** Groups with changes other than committed offsets. */
     final Set<String> changed = new TreeSet<>();
 

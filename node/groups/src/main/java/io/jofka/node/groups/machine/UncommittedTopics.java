@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class UncommittedTopics {
     private UncommittedTopics() {}
 
-    /** Adds the topics of a member that leaves. A group that has never committed gets no entry, so it expires as in Kafka. */
+    /** Adds the topics of a member that leaves. A group that has never committed gets no entry, so it is deleted when it is empty. */
     static void remember(Step step, Group group, GroupMember member) {
         if (group.offsets().isEmpty()) {
             return;

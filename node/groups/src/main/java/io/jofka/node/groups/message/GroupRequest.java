@@ -6,6 +6,7 @@ import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -293,4 +294,18 @@ public sealed interface GroupRequest<A extends GroupResponse> {
 
     /** Deletes a group without members, and its offsets. */
     record DeleteGroup(String group) implements GroupRequest<GroupResponse.DeletedGroup> {}
+
+    /**
+     * Tells a shard of this node which of its idle offsets expire. It is never sent to another node.
+     *
+     * @param logStarts offsets below these expire
+     * @param evictUntilMs offsets that were last used at this time or before expire, since the node needs their memory
+     */
+    record ExpireOffsets(Map<TopicPartition, Long> logStarts, long evictUntilMs)
+            implements GroupRequest<GroupResponse.Acknowledged> {
+        @Override
+        public String group() {
+            return "";
+        }
+    }
 }

@@ -12,7 +12,7 @@ package io.jofka.node.groups.message;
  * @param quietHeartbeatMs heartbeat interval otherwise, up to twice as long with many members; a change takes up to
  *     this long to reach them
  * @param maxMembers members per group
- * @param offsetRetentionMs how long offsets are kept after the group has become empty
+ * @param offsetRetentionMs how long offsets must be unused before they can expire
  * @param expiryIntervalMs how often expired offsets and groups are removed
  * @param maxOffsetMetadata characters of metadata per offset
  */

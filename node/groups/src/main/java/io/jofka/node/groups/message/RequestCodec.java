@@ -79,6 +79,7 @@ public final class RequestCodec {
                         .list(r.states(), (to, state) -> to.raw(state.code))
                         .list(r.types(), (to, type) -> to.raw(type.code));
             case DeleteGroup r -> out.raw(11).text(r.group());
+            case GroupRequest.ExpireOffsets _ -> throw new IllegalArgumentException("only for the shards of this node");
             case CommitInTransaction r ->
                 commit(out.raw(12).number(r.producerId()).number(r.transaction()), r.commit())
                         .appended(r.coordinatorEpoch().stream().asLongStream().findFirst());

@@ -148,6 +148,7 @@ public final class ResponseCodec {
                 new Listing(in.list(from ->
                         new Listed(from.text(), SharedFields.type(from), SharedFields.state(from), from.text())));
             case DeleteGroup _ -> new DeletedGroup();
+            case GroupRequest.ExpireOffsets _ -> new Acknowledged();
         };
         return new Outcome.Ok<>((A) response);
     }

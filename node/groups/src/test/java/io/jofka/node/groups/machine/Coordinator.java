@@ -9,6 +9,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupRecord;
 import io.jofka.node.groups.message.GroupRecordCodec;
 import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.ExpireOffsets;
 import io.jofka.node.groups.message.GroupResponse;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.RequestCodec;
@@ -16,6 +17,7 @@ import io.jofka.node.groups.message.ResponseCodec;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
+import io.jofka.node.shard.ShardAction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -42,6 +44,10 @@ public final class Coordinator {
     long wallAheadMs;
 
     public FakeTopics topics;
+    /** What the node answers to a check of idle offsets. */
+    ExpireOffsets expiry = new ExpireOffsets(Map.of(), Long.MIN_VALUE);
+
+    final List<ExpiryAction.Expired> expired = new ArrayList<>();
 
     public Coordinator(FakeTopics topics) {
         this.topics = topics;
@@ -58,6 +64,12 @@ public final class Coordinator {
         }
         for (Reply<Integer> reply : effects.replies()) {
             outcomes.put(reply.ticket(), reply.outcome());
+        }
+        for (ShardAction action : effects.actions()) {
+            switch ((ExpiryAction) action) {
+                case ExpiryAction.Check _ -> take(machine.decide(++lastTicket, expiry, now(), topics));
+                case ExpiryAction.Expired report -> expired.add(report);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.jofka.node.groups.machine;
 
 import static io.jofka.node.groups.machine.Coordinator.offset;
+import static io.jofka.node.groups.machine.Coordinator.partition;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
@@ -10,8 +11,11 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
+import io.jofka.node.groups.machine.ExpiryAction.Cause;
+import io.jofka.node.groups.machine.ExpiryAction.Expired;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.ExpireOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
@@ -49,21 +53,65 @@ final class OffsetExpiryTest {
         }
     }
 
+    private void runOutOfMemory() {
+        coordinator.expiry = new ExpireOffsets(Map.of(), Long.MAX_VALUE);
+    }
+
+    private void deleteRecordsBefore(long start) {
+        coordinator.expiry = new ExpireOffsets(
+                Map.of(partition("orders", 0), start, partition("orders", 1), start), Long.MIN_VALUE);
+    }
+
     @Test
-    void offsetsFromOutsideExpireADayAfterTheirCommitAndTheGroupWithThem() {
-        commit("", -1, offset("orders", 0, 1));
-        coordinator.pass(12 * HOUR_MS);
-        commit("", -1, offset("orders", 1, 1));
-        coordinator.pass(13 * HOUR_MS);
-        assertThat(committed(), contains(offset("orders", 1, 1)));
-        coordinator.move();
-        coordinator.pass(12 * HOUR_MS);
-        assertThat(committed(), is(empty()));
+    void idleOffsetsStayWhileTheirRecordsDo() {
+        member.join();
+        commit("m", member.epoch, offset("orders", 0, 1), offset("other", 0, 1));
+        live(25 * HOUR_MS);
+        member.leave(ConsumerHeartbeat.LEAVE);
+        coordinator.pass(100 * HOUR_MS);
+        assertThat(committed(), containsInAnyOrder(offset("orders", 0, 1), offset("other", 0, 1)));
+    }
+
+    @Test
+    void onlyAnOffsetBelowTheLogStartExpiresWithItsRecords() {
+        commit("", -1, offset("orders", 0, 4), offset("orders", 1, 5));
+        deleteRecordsBefore(5);
+        coordinator.pass(23 * HOUR_MS);
+        assertThat(committed(), hasSize(2));
+        coordinator.pass(2 * HOUR_MS);
+        assertThat(committed(), contains(offset("orders", 1, 5)));
+        assertThat(coordinator.expired, contains(new Expired("g", 1, Cause.RECORDS_DELETED)));
+    }
+
+    @Test
+    void aGroupThatStartsAtTheLatestRecordKeepsWhatSavesItFromSkipping() {
+        NewOffset start = new SubscriptionStart("orders", 7, 2, Map.of(), "").stored();
+        commit("", -1, offset("orders", 0, 4), start);
+        deleteRecordsBefore(5);
+        coordinator.pass(100 * HOUR_MS);
+        assertThat(committed(), contains(offset("orders", 0, 4)));
+        coordinator.change(coordinator.topics.without("orders"));
+        coordinator.pass(HOUR_MS);
         assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), is(empty()));
     }
 
     @Test
+    void withoutMemoryAGroupExpiresADayAfterItsLastCommitWhichIsReported() {
+        runOutOfMemory();
+        commit("", -1, offset("orders", 0, 1));
+        coordinator.pass(12 * HOUR_MS);
+        commit("", -1, offset("orders", 1, 1));
+        coordinator.pass(13 * HOUR_MS);
+        assertThat(committed(), hasSize(2));
+        coordinator.move();
+        coordinator.pass(12 * HOUR_MS);
+        assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), is(empty()));
+        assertThat(coordinator.expired, contains(new Expired("g", 2, Cause.MEMORY)));
+    }
+
+    @Test
     void aClientCanSetTheRetentionOfItsOffsets() {
+        runOutOfMemory();
         commit("", -1, offset("orders", 0, 1));
         keep(2 * HOUR_MS, offset("orders", 1, 1));
         keep(72 * HOUR_MS, offset("other", 0, 1));
@@ -86,6 +134,7 @@ final class OffsetExpiryTest {
 
     @Test
     void whatMembersAreSubscribedToNeverExpiresAndTheRestDoes() {
+        runOutOfMemory();
         member.join();
         commit("m", member.epoch, offset("orders", 0, 1), offset("other", 0, 1));
         live(25 * HOUR_MS);
@@ -94,6 +143,7 @@ final class OffsetExpiryTest {
 
     @Test
     void theTimeBeginsWhenTheGroupBecomesEmpty() {
+        runOutOfMemory();
         member.join();
         commit("m", member.epoch, offset("orders", 0, 1));
         live(25 * HOUR_MS);
@@ -144,6 +194,7 @@ final class OffsetExpiryTest {
         coordinator.move();
         assertThat(LastTopics.of(coordinator.ask(LastTopics.request("g"))), contains("other"));
         assertThat(committed(), contains(offset("orders", 0, 1)));
+        runOutOfMemory();
         coordinator.pass(25 * HOUR_MS);
         assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), is(empty()));
     }
