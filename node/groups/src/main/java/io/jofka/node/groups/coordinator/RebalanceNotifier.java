@@ -2,6 +2,7 @@ package io.jofka.node.groups.coordinator;
 
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.EventSink;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.coordinator.ShardCoordinators;
 import io.jofka.node.coordinator.ShardLog;
 import io.jofka.node.groups.message.GroupRecord;
@@ -9,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Publishes an event when the rebalance of a group is committed. As thread-safe as the log behind it. */
@@ -18,22 +21,30 @@ final class RebalanceNotifier implements ShardLog<GroupRecord> {
 
     private final ShardLog<GroupRecord> log;
     private final EventSink events;
+    /** How often this node has opened the shard. After a failed append, it does so again within one leadership. */
+    private final AtomicInteger loads;
+
+    private final int load;
     /** Latest epoch of each group in the log; used only by the thread that reads and appends. */
     private final Map<String, Integer> epochs = new HashMap<>();
 
-    private RebalanceNotifier(ShardLog<GroupRecord> log, EventSink events) {
+    private RebalanceNotifier(ShardLog<GroupRecord> log, EventSink events, AtomicInteger loads) {
         this.log = log;
         this.events = events;
+        this.loads = loads;
+        this.load = loads.incrementAndGet();
     }
 
     static ShardCoordinators.LogSources<GroupRecord> of(
             ShardCoordinators.LogSources<GroupRecord> logs, EventSink events) {
-        return shard -> logs.open(shard).map(log -> new RebalanceNotifier(log, events));
+        Map<TopicPartition, AtomicInteger> loads = new ConcurrentHashMap<>();
+        return shard -> logs.open(shard)
+                .map(log -> new RebalanceNotifier(log, events, loads.computeIfAbsent(shard, _ -> new AtomicInteger())));
     }
 
     @Override
     public boolean isOver() {
-        return log.isOver();
+        return log.isOver() || loads.get() != load;
     }
 
     @Override
