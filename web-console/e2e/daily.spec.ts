@@ -34,7 +34,7 @@ test('rewind one partition by an hour', async ({ page, request }) => {
   await expect(button(page, 'Reset')).toBeInViewport({ ratio: 1 });
   const reset = page.waitForRequest(`**/groups/${shop.group}/offsets`);
   await button(page, 'Reset').click();
-  expect((await reset).postDataJSON().allowSkip).toBe(false);
+  expect((await reset).postDataJSON().allowSkip).toBeUndefined();
   await expect(page.getByRole('dialog')).toBeHidden();
   expect(
     (await get(request, `groups/${shop.group}/offsets`)).items.map(({ offset }: { offset: number }) => offset),

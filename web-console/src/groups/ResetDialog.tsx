@@ -65,8 +65,7 @@ export function ResetDialog({ group, lag, close }: ResetDialogProps) {
       call={(dryRun, isConfirmed) => (fetch) =>
         api.PATCH('/api/v1/groups/{group}/offsets', {
           params: { path: { group }, query: { dryRun: dryRun || undefined } },
-          // The preview counts what would be skipped. The reset itself skips only what the user has agreed to.
-          body: { ...body, allowSkip: dryRun || strategy === 'latest' || isConfirmed },
+          body: { ...body, allowSkip: isConfirmed || undefined },
           fetch,
         })
       }

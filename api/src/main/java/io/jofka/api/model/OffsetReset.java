@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * New committed offsets, given by exactly one of {@code to}, {@code shiftBy} and {@code offsets}.
  *
- * @param allowSkip whether the reset may skip unread records; by default it may, unless it goes to a time ago
+ * @param allowSkip whether the reset may skip unread records; by default it may, unless it goes to a time
  */
 public record OffsetReset(
         @Nullable String to,

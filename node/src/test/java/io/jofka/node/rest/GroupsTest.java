@@ -152,7 +152,11 @@ class GroupsTest {
         call(200, "PATCH", group + "/offsets", "{\"offsets\":[{\"topic\":\"t\",\"partition\":0,\"offset\":99}]}");
         assertThat("the end, since there is no more", offset(group), is(3));
         call(200, "PATCH", group + "/offsets", "{\"to\":\"1\"}");
-        call(200, "PATCH", group + "/offsets", "{\"to\":\"4000000000000\"}");
+        for (String time : List.of("4000000000000", "2096-01-01T00:00:00Z", "2096-01-01")) {
+            call(422, "PATCH", group + "/offsets", "{\"to\":\"" + time + "\"}");
+        }
+        assertThat("a time skips nothing by itself", offset(group), is(1));
+        call(200, "PATCH", group + "/offsets", "{\"to\":\"4000000000000\",\"allowSkip\":true}");
         assertThat("the end, since all records are older than 2096", offset(group), is(3));
         assertThat(
                 call(422, "PATCH", group + "/offsets", "{\"to\":\"77\"}")

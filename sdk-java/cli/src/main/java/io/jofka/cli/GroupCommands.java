@@ -11,8 +11,6 @@ import io.jofka.api.model.OffsetMove;
 import io.jofka.api.model.OffsetReset;
 import io.jofka.api.model.OffsetResetResult;
 import io.jofka.api.model.PartitionLag;
-import io.jofka.cli.StartOffset.Span;
-import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.admin.GroupAdmin;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,12 +129,8 @@ final class GroupCommands {
             @Option(names = "--dry-run", description = "Only show what would change.") boolean dryRun) {
         Usage.rejectIf(
                 partitions != null && (topics == null || topics.size() != 1), "--partition needs exactly one --topic");
-        String to = target(group, target.to, topics);
-        boolean isTime = to != null && !to.matches("earliest|latest|-?\\d+");
-        Usage.rejectIf(
-                allowsSkip && !isTime,
-                "--allow-skip is only for a time; an offset, a shift and latest say what they skip");
-        OffsetReset reset = new OffsetReset(to, target.shiftBy, topics, null, partitions, allowsSkip || !isTime);
+        String to = target.to == null ? null : Times.normalized(target.to);
+        OffsetReset reset = new OffsetReset(to, target.shiftBy, topics, null, partitions, allowsSkip ? true : null);
         OffsetResetResult result = dryRun ? groups().planReset(group, reset) : groups().resetOffsets(group, reset);
         main.out()
                 .list(
@@ -147,21 +141,6 @@ final class GroupCommands {
                         number("TO", OffsetMove::to),
                         number("REPEATED", OffsetMove::repeated),
                         number("SKIPPED", OffsetMove::skipped));
-    }
-
-    /** Resolves {@code to}. If no partition has a number as an offset, it must be a time, or it is rejected. */
-    private @Nullable String target(String group, @Nullable String to, @Nullable List<String> topics) {
-        if (to == null || !to.matches("[0-9]{1,18}")) {
-            return to == null ? null : Times.normalized(to);
-        }
-        List<String> names = topics == null
-                ? groups().offsets(group).stream()
-                        .map(GroupOffset::topic)
-                        .distinct()
-                        .toList()
-                : topics;
-        Map<TopicPartition, Span> spans = StartPosition.spans(main.admin().topics(), names, null);
-        return spans.isEmpty() ? to : StartOffset.of(to).within(spans).text();
     }
 
     @Command(description = "Delete groups that have no members, and their offsets.")

@@ -2,7 +2,6 @@ package io.jofka.node.groups.rest;
 
 import static io.jofka.node.rest.ProblemException.valueOrThrow;
 
-import io.jofka.api.ParsedTime;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.OffsetMove;
@@ -46,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offsets, Clock clock) {
 
     /** A partition, its committed offset (-1 if there is none), and the new offset. */
-    private record Move(String topic, TopicPartition partition, long from, long position, long to) {}
+    private record Move(String topic, TopicPartition partition, long from, long position, long to, boolean isToTime) {}
 
     /** Resets the offsets and returns the changes. With {@code dryRun}, only returns them. */
     List<OffsetMove> reset(String group, OffsetReset wanted, boolean dryRun) {
@@ -78,20 +77,18 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic));
         List<OffsetMove> views = moves.stream().map(this::view).toList();
         if (!dryRun && !moves.isEmpty()) {
-            rejectUnwantedSkip(wanted, views);
+            rejectUnwantedSkip(Objects.requireNonNullElse(wanted.allowSkip(), !moves.getFirst().isToTime()), views);
             commit(group, moves);
         }
         return views;
     }
 
-    /** Whoever goes to a time ago wants to go back, but a group may be further behind than that. */
-    private static void rejectUnwantedSkip(OffsetReset wanted, List<OffsetMove> moves) {
+    /** Whoever goes to a time wants to go back, but a group may be further behind than that. */
+    private static void rejectUnwantedSkip(boolean maySkip, List<OffsetMove> moves) {
         long skipped = moves.stream()
                 .mapToLong(move -> Objects.requireNonNullElse(move.skipped(), 0L))
                 .sum();
-        if (skipped > 0
-                && !Objects.requireNonNullElse(
-                        wanted.allowSkip(), wanted.to() == null || !ParsedTime.isAgo(wanted.to()))) {
+        if (skipped > 0 && !maySkip) {
             throw BodyFields.invalid(
                             "/allowSkip",
                             "The group is further behind, so the reset would skip " + skipped + " unread record"
@@ -248,7 +245,7 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             // Only an offset may skip the records of an open transaction. A group that has read past them stays there.
             offset = Math.max(position, to.resolveClamped(offsets, partition, Isolation.READ_COMMITTED));
         }
-        return new Move(topic, partition, committed.getOrDefault(partition, -1L), position, offset);
+        return new Move(topic, partition, committed.getOrDefault(partition, -1L), position, offset, to instanceof OffsetSpec.AtTime);
     }
 
     private void commit(String group, List<Move> moves) {
