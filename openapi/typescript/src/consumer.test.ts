@@ -81,6 +81,7 @@ test('close commits a page whose next poll has not reached a node', async () => 
 
 test.each([
   ['is fenced', () => rejection(409, 'FENCED_MEMBER_EPOCH'), 1],
+  ['is replaced by its own delayed join', () => rejection(409, 'FENCED_INSTANCE_ID'), 1],
   ['reaches no node for a whole session', () => gateway(503), 15],
 ])('a consumer that %s aborts its handler, and gets the record again', async (_, reply, count) => {
   let left = count;

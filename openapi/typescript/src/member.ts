@@ -6,12 +6,13 @@ const POLL_WAIT_MS = 20_000;
 const JOIN_WAIT_MS = 3000;
 const MAX_COMMIT_OFFSETS = 1000;
 
-/** Whether the member must join again. */
+/** Whether the member must join again. Its name is random, so only a delayed join of its own can replace it. */
 export const isFenced = (error: unknown) =>
   hasCode(
     error,
     'UNKNOWN_MEMBER_ID',
     'FENCED_MEMBER_EPOCH',
+    'FENCED_INSTANCE_ID',
     'STALE_MEMBER_EPOCH',
     'REBALANCE_IN_PROGRESS',
     'GROUP_ID_NOT_FOUND',

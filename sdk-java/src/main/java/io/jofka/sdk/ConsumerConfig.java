@@ -70,7 +70,7 @@ public final class ConsumerConfig {
         return this;
     }
 
-    /** Name of the consumer as a member of its group; a random one by default. Each consumer needs another one. */
+    /** Name of the consumer as a member of its group; a random one by default. Of two consumers with one name, the earlier one fails. */
     public ConsumerConfig member(String name) {
         member = name;
         return this;

@@ -34,6 +34,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     private static final Set<Fault> REBALANCED = EnumSet.of(
             Fault.UNKNOWN_MEMBER_ID,
             Fault.FENCED_MEMBER_EPOCH,
+            Fault.FENCED_INSTANCE_ID,
             Fault.STALE_MEMBER_EPOCH,
             Fault.ILLEGAL_GENERATION,
             Fault.REBALANCE_IN_PROGRESS);

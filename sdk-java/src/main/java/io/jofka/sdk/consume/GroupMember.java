@@ -59,6 +59,8 @@ final class GroupMember implements AutoCloseable {
     private long polledNanos = System.nanoTime();
     private @Nullable Thread heartbeats;
 
+    private final Replacements replacements = new Replacements();
+
     /** {@code onChange} is called when the assignment changes or the membership ends. */
     GroupMember(Nodes nodes, MemberSettings settings, Runnable onChange) {
         this.nodes = nodes;
@@ -79,12 +81,13 @@ final class GroupMember implements AutoCloseable {
                 HttpRequest.of("PUT", address).asRepeatable().timeout(TIMEOUT).json(settings.spec());
         Membership membership = null;
         for (int left = MAX_JOINS; membership == null; left--) {
-            Membership joined = nodes.call(join).as(Membership.class);
+            replacements.beforeJoin(settings, System.nanoTime());
             try {
+                Membership joined = nodes.call(join).as(Membership.class);
                 membership = post("/heartbeat", Map.of("cursor", joined.cursor(), "positions", true), TIMEOUT);
             } catch (ProblemException e) {
                 // other members joined in the meantime, so the cursor is already outdated
-                if (!e.is(Fault.FENCED_MEMBER_EPOCH) || left == 0) {
+                if (!(noteIfReplaced(e) || e.is(Fault.FENCED_MEMBER_EPOCH)) || left == 0) {
                     throw e;
                 }
             }
@@ -94,6 +97,14 @@ final class GroupMember implements AutoCloseable {
             closeAndLeave();
         }
         return membership;
+    }
+
+    private boolean noteIfReplaced(ProblemException rejection) {
+        boolean isReplaced = rejection.is(Fault.FENCED_INSTANCE_ID);
+        if (isReplaced) {
+            replacements.note(System.nanoTime());
+        }
+        return isReplaced;
     }
 
     /** Returns false if the member is closed. */
@@ -160,6 +171,7 @@ final class GroupMember implements AutoCloseable {
             if (e.isTransient()) {
                 throw e;
             }
+            noteIfReplaced(e);
             update(MemberState::ended);
         } finally {
             update(MemberState::unsettled);
@@ -332,6 +344,9 @@ final class GroupMember implements AutoCloseable {
             body.put("waitMs", Math.min(HOLD_MS, settings.session().toMillis() / HOLDS_IN_SESSION));
             return compareAndSetState(known, known.afterResponse(post("/heartbeat", body, TIMEOUT)));
         } catch (ProblemException e) {
+            if (state() == known) {
+                noteIfReplaced(e);
+            }
             return !e.isRetriable() && compareAndSetState(known, known.ended());
         } catch (IllegalStateException closed) {
             throw closed;
@@ -354,7 +369,7 @@ final class GroupMember implements AutoCloseable {
     void closeAndLeave() {
         close();
         boolean isUnknown = latest() == null && nodes.outage().isPresent();
-        if (!settings.isStatic() && !nodes.isClosed() && !isUnknown) {
+        if (!settings.isStatic() && !nodes.isClosed() && !isUnknown && !replacements.isReplaced()) {
             leave();
         }
     }

@@ -2,7 +2,10 @@ package io.jofka.sdk.consume;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
@@ -11,6 +14,7 @@ import io.jofka.sdk.json.Json;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +112,41 @@ class GroupMemberTest {
 
         @Override
         public void close() {}
+    }
+
+    /** Another process joins under the member's name whenever the member has. */
+    private static final class Rival implements Transport {
+        private final List<String> methods = new ArrayList<>();
+
+        @Override
+        public HttpResponse exchange(URI node, HttpRequest request) {
+            methods.add(request.method());
+            byte[] problem = """
+                    {"type":"about:blank","title":"Fenced","status":409,"detail":"Replaced.","code":"FENCED_INSTANCE_ID","retriable":false}""".getBytes(StandardCharsets.UTF_8);
+            return request.method().equals("POST")
+                    ? new HttpResponse(409, _ -> Optional.of("application/problem+json"), problem)
+                    : Coordinator.membership("joined");
+        }
+
+        @Override
+        public Streamed open(URI node, HttpRequest request) {
+            throw new IllegalStateException("a member opens no stream");
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void aMemberTakesItsNameBackOnceAndThenLeavesItToItsRival() {
+        Rival rival = new Rival();
+        Nodes nodes = new Nodes(rival, List.of(URI.create("http://n")), Duration.ofSeconds(5));
+        GroupMember member = new GroupMember(nodes, SETTINGS, () -> {});
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(assertThrows(ProblemException.class, member::join).is(Fault.FENCED_INSTANCE_ID), is(true));
+        }
+        member.closeAndLeave();
+        assertThat(rival.methods, is(List.of("PUT", "POST", "PUT", "POST")));
     }
 
     @Test

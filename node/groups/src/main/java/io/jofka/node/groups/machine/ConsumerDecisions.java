@@ -84,14 +84,21 @@ record ConsumerDecisions(
                 group -> request.instance().flatMap(group::instance).or(() -> group.member(request.member())));
         Optional<Member> before = old.map(GroupMember::metadata);
         Member self = toMemberRecord(before, request);
-        MemberReplacement.addOrReplace(step, old, self);
+        // a REST client chooses the member id, so the earlier holder may still run: its cursors need an older epoch
+        Optional<GroupMember> fenced = old.filter(member -> request.client().isRest() && member.id().equals(self.member()));
+        boolean needsEpoch = fenced.isPresent()
+                && fenced.get().current().epoch() == found.orElseThrow().epoch();
+        fenced.ifPresentOrElse(
+                member -> MemberReplacement.replace(step, found.orElseThrow(), member, self),
+                () -> MemberReplacement.addOrReplace(step, old, self));
         Group group = step.shard.group(request.group()).orElseThrow();
-        if (assignedThemselves || before.isEmpty() || hasOtherSubscription(before.get(), self)) {
+        if (needsEpoch || assignedThemselves || before.isEmpty() || hasOtherSubscription(before.get(), self)) {
             assignments.rebalance(step, group);
         }
         GroupMember member = group.member(request.member()).orElseThrow();
         CurrentAssignment current = assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
         member.timers.reported = PartitionSet.NONE;
+        member.timers.joinedEpoch = member.isRest() ? current.epoch() : 0;
         respond(step, ticket, group, member, Optional.of(current.assigned()));
     }
 
@@ -115,8 +122,8 @@ record ConsumerDecisions(
 
     private void handleRegularHeartbeat(
             Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
-        Optional<GroupRejection> rejection = MemberValidation.validateHeartbeatEpoch(
-                        member.current(), request.epoch(), request.owned())
+        Optional<GroupRejection> rejection = MemberValidation.validateNotReplaced(member, request.epoch())
+                .or(() -> MemberValidation.validateHeartbeatEpoch(member.current(), request.epoch(), request.owned()))
                 .or(() -> validateStoredPattern(step, member.metadata(), request));
         if (step.rejects(ticket, rejection)) {
             return;

@@ -36,7 +36,7 @@ final class MemberReplacement {
         }
     }
 
-    /** A static member returned with a new member id: it keeps the assignment of its instance. */
+    /** A static member returned with a new member id, or a REST member joined again: it keeps the assignment. */
     static void replace(Step step, Group group, GroupMember old, Member self) {
         CurrentAssignment had = old.current();
         PartitionSet target = old.target();

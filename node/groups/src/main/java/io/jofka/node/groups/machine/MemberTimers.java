@@ -16,6 +16,8 @@ final class MemberTimers {
     long waitingTicket = NO_TICKET;
     /** When the waiting request is answered at the latest. */
     long responseAtMs = NEVER;
+    /** The first epoch of a REST member's latest join; 0: it joined at another coordinator. */
+    int joinedEpoch;
 
     /** The partitions that the member last reported; null: none reported to this coordinator. */
     @Nullable

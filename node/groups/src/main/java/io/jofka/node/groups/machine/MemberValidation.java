@@ -119,6 +119,13 @@ final class MemberValidation {
                 : rejection(Fault.FENCED_MEMBER_EPOCH, "The member epoch is " + current.epoch() + ", not " + epoch);
     }
 
+    /** Tells a REST client that another one has joined under its name, rather than that it should join again. */
+    static Optional<GroupRejection> validateNotReplaced(GroupMember member, int epoch) {
+        return epoch > 0 && epoch < member.timers.joinedEpoch
+                ? rejection(Fault.FENCED_INSTANCE_ID, "Member '" + member.id() + "' has joined again since this epoch")
+                : Optional.empty();
+    }
+
     /** Rejects an instance id that the group does not have, and a static member that another one has replaced. */
     static Optional<GroupRejection> validateInstanceId(Group group, String member, Optional<String> instance) {
         Optional<GroupMember> known = instance.flatMap(group::instance);
@@ -152,6 +159,10 @@ final class MemberValidation {
             return isCurrent(head, member, epoch)
                     ? Optional.empty()
                     : rejection(Fault.ILLEGAL_GENERATION, "The generation is " + head.epoch() + ", not " + epoch);
+        }
+        Optional<GroupRejection> replaced = validateNotReplaced(member, epoch);
+        if (replaced.isPresent()) {
+            return replaced;
         }
         boolean classic = member.metadata().type() == GroupType.CLASSIC;
         boolean lostResponse = !classic && epoch == member.current().previousEpoch();

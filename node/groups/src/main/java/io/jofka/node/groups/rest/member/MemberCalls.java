@@ -390,6 +390,11 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
         return switch (fault) {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, GROUP_ID_NOT_FOUND -> unknown(memberId);
             case FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH -> fenced(memberId, "");
+            case FENCED_INSTANCE_ID ->
+                new ProblemException(
+                        fault,
+                        "A later PUT has taken over member '" + memberId.member()
+                                + "'. Use the cursor of that PUT, and give each process its own member name.");
             default -> new ProblemException(fault, GroupCalls.withFullStop(detail));
         };
     }

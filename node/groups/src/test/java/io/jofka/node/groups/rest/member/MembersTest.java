@@ -280,6 +280,24 @@ class MembersTest {
     }
 
     @Test
+    void aPutFencesEarlierCursorsAndLosesNoRecord() {
+        RestMember first = member("twice", 1, "m");
+        RestMember second = member("twice", 1, "m");
+        put("twice", 0, "a", "b");
+        first.joinTopic("twice");
+        first.ask("poll", "\"maxRecords\":1");
+        first.ask("poll", "\"maxRecords\":1");
+        second.joinTopic("twice");
+        second.joinTopic("twice");
+        for (String verb : List.of("poll", "commit", "heartbeat")) {
+            HttpResponse<String> fenced = first.call(verb, "");
+            assertThat(fenced.statusCode(), is(409));
+            assertThat(json(fenced).path("code").asText(), is("FENCED_INSTANCE_ID"));
+        }
+        assertThat(valuesOf(second.poll()), contains("b"));
+    }
+
+    @Test
     void anOldCursorIsToldTheAssignmentOfNow() {
         RestMember member = member("old", 2, "m");
         member.joinTopic("old");
