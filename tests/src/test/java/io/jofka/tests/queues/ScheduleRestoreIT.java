@@ -313,6 +313,21 @@ class ScheduleRestoreIT {
     }
 
     @Test
+    void onlyTheJobsThatARestoreDoesNotBringBackStayExpired() {
+        TestQueue queue = TestQueue.create(node.api(), "returned", 1, "");
+        queue.produce(4);
+        queue.acknowledge(queue.receive(1), ",'action':'reject'").orFail();
+        cli("backup");
+        queue.produce(2);
+        queue.awaitCount("ready", 5);
+        cli("topic delete returned");
+        queue.awaitCount("expired", 6);
+        cli("restore file:DIR/store --topic returned");
+        queue.awaitCount("ready", 3);
+        queue.awaitCount("expired", 2);
+    }
+
+    @Test
     void neitherARewindNorANewExpressionSkipsOwedTimes() {
         TestQueue queue = TestQueue.create(node.api(), "owing", 1, "");
         cli("config set --topic owing retention.ms=-1");

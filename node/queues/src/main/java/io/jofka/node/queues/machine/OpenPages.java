@@ -94,6 +94,7 @@ record OpenPages(QueueState queue) {
             InFlightRange run = InFlightRange.of(partition, saved);
             if (!OpenRecords.conflicts(run)) {
                 queue.open.add(run);
+                queue.restored(partition, run.count);
             }
         }
         return new Outcome.Ok<>(Reply.newBuilder());

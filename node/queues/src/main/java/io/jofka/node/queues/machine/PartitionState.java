@@ -72,6 +72,11 @@ final class PartitionState {
 
     boolean isStored;
 
+    /** Empty if this coordinator has never seen the topic. */
+    String topic = "";
+    /** Whether the position was restored, and the records after it have yet to be counted. */
+    boolean isRestored;
+
     /** See {@link Position#getDeletedMinute}. */
     long deletedMinute;
     /** How long retention keeps a finished record. */

@@ -94,7 +94,7 @@ public final class QueueConfigs implements FeatureRules {
             .honoured("Records that all workers together may have locked; 0 for no limit.");
     public static final ConfigKey RATE = intAtLeast("queue.rate.limit", "0", 0)
             .honoured(
-                    "Deliveries to all workers in each `queue.rate.period.ms`; 0 for no limit. After a pause, a fifth of that, and at least one, can go out at once.");
+                    "The most deliveries to all workers in any `queue.rate.period.ms`; 0 for no limit. After a pause, a fifth of that, and at least one, can go out at once.");
     public static final ConfigKey RATE_PERIOD =
             intAtLeast("queue.rate.period.ms", "1000", 1_000).honoured("The period of `queue.rate.limit`.");
 

@@ -84,7 +84,11 @@ final class QueueDecisions<T> {
             case LIST_SCHEDULES, GET_SCHEDULE, SET_SCHEDULE, UPDATE_SCHEDULE, DELETE_SCHEDULE, RESTORE_SCHEDULE ->
                 outcome = queue.schedules.decide(request, nowMs);
             case HOLD_SCHEDULES_MS -> queue.schedules.holdUntil(now.ms() + request.getHoldSchedulesMs(), reply);
-            case CONFIRMED -> queue.rate.confirm(request.getConfirmed());
+            case CONFIRMED -> {
+                // the time until the commit earns nothing for these tokens
+                queue.refillRate(now);
+                queue.rate.confirm(request.getConfirmed());
+            }
             case FIRED -> queue.schedules.fired(request.getFired(), nowMs);
             case SCANNED -> request.getScanned().getPartitionsList().forEach(one -> Scans.apply(queue, one, nowMs));
             case COPIED -> copied(request.getCopied(), admin, new Acknowledgements(queue, nowMs));

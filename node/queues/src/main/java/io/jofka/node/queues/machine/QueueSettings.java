@@ -31,6 +31,11 @@ public record QueueSettings(
         int burst() {
             return Math.max(1, rate / 5);
         }
+
+        /** The time for one token. After a whole burst, the first delivery beyond the limit comes just after the end of the period. */
+        double tokenMs() {
+            return (periodMs + 1.0) / (rate - burst() + 1);
+        }
     }
 
     /** Whether records that were scanned with other settings need not be scanned again. */

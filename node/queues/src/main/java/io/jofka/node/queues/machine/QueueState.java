@@ -197,6 +197,7 @@ final class QueueState {
                 for (int number = 0; number < topic.partitions(); number++) {
                     PartitionState partition = partition(new TopicPartition(topic.id(), number));
                     wanted.add(partition.id);
+                    partition.topic = topic.name();
                     partition.holdFinishedMs = holdFinishedMs;
                     if (partition.since < source.getSince()) {
                         begin(partition, source, nowMs);
@@ -209,6 +210,13 @@ final class QueueState {
         for (PartitionState partition : List.copyOf(partitions.values())) {
             if (!wanted.contains(partition.id)) {
                 forget(partition);
+            }
+        }
+        for (String topic : List.copyOf(summary.getRestorableMap().keySet())) {
+            if (!topic.isEmpty()
+                    && next.definition().getSourcesList().stream()
+                            .noneMatch(source -> source.getTopic().equals(topic))) {
+                summary.removeRestorable(topic);
             }
         }
         roundRobin.clear();
@@ -297,12 +305,27 @@ final class QueueState {
 
     private void forget(PartitionState partition) {
         isSummaryDirty = true;
-        summary.setExpired(summary.getExpired()
-                + partition.expired
+        long lost = partition.expired
                 + partition.backlog()
-                + partition.open.stream().mapToLong(run -> run.count).sum());
+                + partition.open.stream().mapToLong(run -> run.count).sum();
+        summary.setExpired(summary.getExpired() + lost)
+                .putRestorable(partition.topic, summary.getRestorableOrDefault(partition.topic, 0) + lost);
         seek(partition, 0);
         partitions.remove(partition.id);
+    }
+
+    /** Takes jobs that a restore has brought back off those that expired with their topic. */
+    void restored(PartitionState partition, long jobs) {
+        long left = jobs;
+        for (String topic : List.of(partition.topic, "")) {
+            long lost = summary.getRestorableOrDefault(topic, 0);
+            long back = Math.min(left, lost);
+            if (back > 0) {
+                summary.setExpired(summary.getExpired() - back).putRestorable(topic, lost - back);
+                isSummaryDirty = true;
+                left -= back;
+            }
+        }
     }
 
     /** Leaves only tombstones to store. */

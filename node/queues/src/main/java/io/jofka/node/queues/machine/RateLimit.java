@@ -2,7 +2,10 @@ package io.jofka.node.queues.machine;
 
 import io.jofka.node.shard.ClockReading;
 
-/** A token bucket for the deliveries of a queue. Tokens return only after their locks are committed, so that a slow commit ends in no larger burst. */
+/**
+ * A token bucket for the deliveries of a queue, which exceed the limit in no period. Tokens return only after their locks are committed, so
+ * that a slow commit ends in no larger burst.
+ */
 final class RateLimit {
     /** If a token takes longer, a new coordinator needs the time of the last delivery: restarts would otherwise stop the queue. */
     private static final int SLOW_TOKEN_MS = 1_000;
@@ -22,7 +25,7 @@ final class RateLimit {
 
     /** Whether the queue has to store the time of each delivery. */
     boolean isSlow() {
-        return limits.rate() > 0 && limits.periodMs() > (long) limits.rate() * SLOW_TOKEN_MS;
+        return limits.rate() > 0 && (long) limits.tokenMs() > SLOW_TOKEN_MS + 1;
     }
 
     /** @param lastDeliveryMs the stored time, by the wall clock; 0 if there is none */
@@ -33,14 +36,14 @@ final class RateLimit {
         } else if (refilledMs != Long.MIN_VALUE || tokens > 0) {
             add(refilledMs == Long.MIN_VALUE ? 0 : now.ms() - refilledMs);
         } else if (isSlow()) {
-            add(Math.clamp(now.wallMs() - lastDeliveryMs, 0, Math.ceilDiv(limits.periodMs(), limits.rate())));
+            add(Math.clamp(now.wallMs() - lastDeliveryMs, 0, (long) Math.ceil(limits.tokenMs())));
             tokens = Math.min(1, tokens);
         }
         refilledMs = now.ms();
     }
 
     private void add(long elapsedMs) {
-        double more = (double) elapsedMs * limits.rate() / limits.periodMs();
+        double more = elapsedMs / limits.tokenMs();
         tokens = Math.max(0, Math.min(limits.burst() - uncommitted, tokens + more));
     }
 
@@ -71,6 +74,6 @@ final class RateLimit {
     long nextTokenMs() {
         return available() > 0 || uncommitted >= limits.burst()
                 ? Long.MAX_VALUE
-                : refilledMs + Math.max(1, (long) Math.ceil((1 - tokens) * limits.periodMs() / limits.rate()));
+                : refilledMs + Math.max(1, (long) Math.ceil((1 - tokens) * limits.tokenMs()));
     }
 }

@@ -34,6 +34,7 @@ record Resets(QueueState queue, Seek request, long nowMs) {
     Outcome<Reply.Builder> restore() {
         return move(Reply.newBuilder(), (partition, start) -> {
             queue.seek(partition, start);
+            partition.isRestored = true;
             queue.outcomes.set(
                     partition,
                     0,

@@ -79,6 +79,10 @@ final class Scans {
         partition.scanOffset = result.getNext();
         partition.scanEpoch = result.getLastEpoch();
         expire(queue, partition, result, nowMs);
+        if (partition.isRestored) {
+            partition.isRestored = false;
+            queue.restored(partition, partition.backlog());
+        }
         if (partition.spans.isEmpty() && partition.position < partition.scanOffset) {
             partition.position = partition.scanOffset;
             partition.epoch = partition.scanEpoch;

@@ -67,7 +67,7 @@ final class JobHistory extends QueueHistory {
         super(seed);
         this.bug = bug;
         limits = new QueueSettings.Limits(
-                random.nextInt(2) * random.nextInt(2, 8), random.nextInt(2) * random.nextInt(5, 20), 1_000);
+                random.nextInt(2) * random.nextInt(2, 8), random.nextInt(2) * random.nextInt(1, 20), 1_000);
         topic.limits = new QueueSettings.Limits(
                 limits.concurrency() + (bug == Bug.CONCURRENCY_IS_ONE_HIGHER ? 1 : 0), limits.rate(), 1_000);
         topic.schedules = List.of(Schedule.newBuilder()
@@ -221,10 +221,12 @@ final class JobHistory extends QueueHistory {
                     && grantedLocks.add(reply.ticket().getExchange().getLockId())) {
                 locks.getRangesList().forEach(range -> deliveryTimes.addAll(Collections.nCopies(range.getCount(), ms)));
                 for (int i = 0; i < deliveryTimes.size(); i++) {
+                    long elapsedMs = ms - deliveryTimes.get(i);
+                    long allowed = Math.max(1, limits.rate() / 5) + elapsedMs * limits.rate() / 1_000;
                     assertThat(
                             "12: rate",
                             (long) deliveryTimes.size() - i,
-                            lessThanOrEqualTo(limits.rate() / 5 + (ms - deliveryTimes.get(i)) * limits.rate() / 1_000));
+                            lessThanOrEqualTo(elapsedMs <= 1_000 ? Math.min(allowed, limits.rate()) : allowed));
                 }
             }
         }
