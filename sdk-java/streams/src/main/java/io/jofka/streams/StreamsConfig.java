@@ -1,6 +1,6 @@
 package io.jofka.streams;
 
-import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.run.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +14,7 @@ public final class StreamsConfig {
     private boolean isExactlyOnce = true;
     private int standby;
     private Duration sessionTimeout = Duration.ofSeconds(10);
-    private Duration idle = Duration.ofSeconds(1);
-    private Duration ahead = Duration.ofMinutes(1);
+    private TimeSettings time = TimeSettings.DEFAULTS;
 
     /** Creates the default settings, which suit most applications. */
     public StreamsConfig() {}
@@ -69,23 +68,27 @@ public final class StreamsConfig {
         return this;
     }
 
-    /** How long a fully read partition must be idle before its watermark follows the clock; 1 s by default. */
+    /**
+     * Lets the watermark of a partition follow the clock, this far behind, when it has had no records for this long. The last window then
+     * closes without a further event, and timers fire, but events that arrive with a longer delay are late. By default, time advances only
+     * with events.
+     */
     public StreamsConfig idle(Duration rest) {
-        idle = positive(rest);
+        time = new TimeSettings(positive(rest).toMillis(), time.aheadMs(), true);
         return this;
     }
 
     /** A record dated further ahead of the clock than this does not advance the watermark; 1 minute by default. */
     public StreamsConfig ahead(Duration most) {
-        ahead = positive(most);
+        time = new TimeSettings(time.idleMs(), positive(most).toMillis(), time.followsClock());
         return this;
     }
 
-    private static Duration positive(Duration time) {
-        if (time.isNegative() || time.isZero()) {
-            throw new IllegalArgumentException("The time must be longer than zero, not " + time + ".");
+    private static Duration positive(Duration length) {
+        if (length.isNegative() || length.isZero()) {
+            throw new IllegalArgumentException("The time must be longer than zero, not " + length + ".");
         }
-        return time;
+        return length;
     }
 
     Settings settings() {
@@ -95,6 +98,6 @@ public final class StreamsConfig {
                 isExactlyOnce,
                 standby,
                 sessionTimeout,
-                new TimeSettings(idle.toMillis(), ahead.toMillis()));
+                time);
     }
 }

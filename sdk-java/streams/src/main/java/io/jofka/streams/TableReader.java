@@ -6,8 +6,8 @@ import io.jofka.sdk.admin.StreamsAdmin;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.watch.ClusterRows;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ record TableReader(Plan plan, StreamsAdmin cluster, Supplier<ClusterRows> allRow
     private static final int PAGE = 1000;
 
     private Task task(ClusterRows rows) {
-        return new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
+        return new Task(plan, 0, 1, Map.of(), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
     }
 
     <K, V> @Nullable V get(Table<K, V> table, K key) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 /**
  * Which events of a key belong together. A window gives one result, when time has reached its end, unless it is asked for
  * {@link #early} ones. Time is that of the
- * events; where a topic is idle, it continues with the clock. Immutable.
+ * events, so a window closes when a later event comes, unless {@link StreamsConfig#idle} is set. Immutable.
  */
 public final class Window {
     private final WindowRule rule;

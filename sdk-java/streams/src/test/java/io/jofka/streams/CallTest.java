@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.engine.Workers;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.test.TopologyTest;
@@ -122,7 +122,7 @@ class CallTest {
                 1,
                 Map.of("in", 1),
                 new HeapStore(),
-                new TimeSettings(1000, 1000),
+                TimeSettings.DEFAULTS,
                 new TaskEnvironment(held, (topic, key) -> null));
         for (int i = 0; i < 100; i++) {
             String key = i < 3 ? "a" : "b" + i;

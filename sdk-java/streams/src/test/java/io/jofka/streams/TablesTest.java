@@ -12,9 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.engine.TaskFailure;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
 import io.jofka.streams.test.TopologyTest;
@@ -73,7 +73,7 @@ class TablesTest {
                 1,
                 Map.of("orders", 1, "customers", 1),
                 new HeapStore(),
-                new TimeSettings(1000, 1000),
+                TimeSettings.DEFAULTS,
                 TaskEnvironment.NONE);
         task.add(record("orders", 0, 100, "k", "o"));
         task.atEnd("orders", true, 0);
@@ -222,6 +222,6 @@ class TablesTest {
 
     private static Task task(Topology topology, HeapStore store) {
         return new Task(
-                topology.plan(), 0, 1, Map.of("orders", 1), store, new TimeSettings(1000, 1000), TaskEnvironment.NONE);
+                topology.plan(), 0, 1, Map.of("orders", 1), store, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
     }
 }

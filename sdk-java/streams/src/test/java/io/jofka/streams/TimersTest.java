@@ -8,8 +8,8 @@ import static org.hamcrest.Matchers.lessThan;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.FileStore;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.MemoryBudget;
@@ -46,7 +46,7 @@ class TimersTest {
                     1,
                     Map.of("clicks", 1),
                     rows,
-                    new TimeSettings(1000, 60_000),
+                    TimeSettings.DEFAULTS,
                     TaskEnvironment.NONE);
             long before = budget.used();
             byte[] key = "visitor".getBytes(StandardCharsets.UTF_8);
@@ -103,7 +103,7 @@ class TimersTest {
     /** Runs a task with one record and commits. Returns how many records came too late. */
     private static long play(Topology topology, HeapStore rows, String topic, Instant time) {
         Task task = new Task(
-                topology.plan(), 0, 1, Map.of(topic, 1), rows, new TimeSettings(1000, 60_000), TaskEnvironment.NONE);
+                topology.plan(), 0, 1, Map.of(topic, 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         long offset = Math.max(0, task.positions().getOrDefault(topic, 0L));
         task.add(new ConsumerRecord<>(topic, 0, offset, time.toEpochMilli(), new byte[1], new byte[1], List.of()));
         task.run(NOON.toEpochMilli(), 10);

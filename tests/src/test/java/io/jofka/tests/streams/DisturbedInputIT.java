@@ -70,7 +70,7 @@ class DisturbedInputIT {
     }
 
     private Streams run(Topology topology) {
-        return Streams.start(client, topology, new StreamsConfig().dir(folder));
+        return Streams.start(client, topology, new StreamsConfig().dir(folder).idle(Duration.ofSeconds(1)));
     }
 
     private static void send(String name, String... values) {

@@ -3,12 +3,13 @@ package io.jofka.examples.streams;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.Streams;
+import io.jofka.streams.StreamsConfig;
 import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.streams.Window;
 import java.time.Duration;
 
-/** Puts the pages that a visitor opens together to a visit, which ends after half an hour without another page. */
+/** Puts the pages that a visitor opens together to a visit, which ends after half an hour without another page. Pages come live, so the clock ends the last visit. */
 public final class Visits {
     public static final Topic<String, String> PAGES = Topic.of("opened-pages", Serde.text(), Serde.text());
     public static final Topic<String, String> VISITS = Topic.of("visits", Serde.text(), Serde.text());
@@ -27,7 +28,7 @@ public final class Visits {
 
     public static void main(String[] args) throws InterruptedException {
         try (JofkaClient client = JofkaClient.connect(args.length > 0 ? args[0] : "http://localhost:8080");
-                Streams app = Streams.start(client, topology())) {
+                Streams app = Streams.start(client, topology(), new StreamsConfig().idle(Duration.ofSeconds(1)))) {
             app.join();
         }
     }

@@ -1,6 +1,5 @@
 package io.jofka.streams.engine;
 
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.Row;
 import io.jofka.streams.state.RowStore;
@@ -19,6 +18,7 @@ final class InputPartitions {
     private final Map<String, RecordQueue> inputs = new LinkedHashMap<>();
     private final List<RecordQueue> all;
     private final TimeSettings settings;
+    private final IdlePartitions idle;
 
     InputPartitions(Plan plan, int number, int tasks, Map<String, Integer> partitions, TimeSettings settings) {
         this.settings = settings;
@@ -33,6 +33,15 @@ final class InputPartitions {
             }
         });
         all = List.copyOf(inputs.values());
+        idle = new IdlePartitions(plan, inputs);
+    }
+
+    IdlePartitions idle() {
+        return idle;
+    }
+
+    void updateIdle(long nowMs) {
+        idle.update(nowMs, settings.idleMs());
     }
 
     RecordQueue of(String topic) {
@@ -110,10 +119,24 @@ final class InputPartitions {
         for (String topic : topics) {
             RecordQueue queue = inputs.get(topic);
             if (queue != null) {
-                least = Math.min(least, queue.time(settings.idleMs()));
+                least = Math.min(least, queue.time(settings));
             }
         }
         return least;
+    }
+
+    /** The lowest time of the busy partitions of other programs, or the highest of all if they are idle. */
+    long eventTime(Set<String> internalTopics) {
+        List<RecordQueue> queues = all.stream()
+                .filter(queue -> !internalTopics.contains(queue.source().topic()))
+                .toList();
+        return queues.stream()
+                .filter(queue -> queue.idleUntil(settings.idleMs()) == RecordQueue.UNKNOWN)
+                .mapToLong(RecordQueue::eventTime)
+                .min()
+                .orElseGet(() -> queues.stream()
+                        .mapToLong(queue -> queue.time(settings))
+                        .reduce(RecordQueue.UNKNOWN, Math::max));
     }
 
     void collect(List<Row> changed) {

@@ -129,6 +129,16 @@ public final class Plan {
         return found;
     }
 
+    /** The topics of other programs whose records lead to the events of a stream. */
+    List<Source> externalSources(Lineage lineage) {
+        Set<String> topics = new HashSet<>(lineage.topics());
+        lineage.topics().forEach(topic -> topics.addAll(sourcesOf(topic)));
+        topics.removeAll(internalTopics.keySet());
+        return sources.values().stream()
+                .filter(source -> topics.contains(source.topic()))
+                .toList();
+    }
+
     /** Whether the keys of this topic have rows in a state, so that its number of partitions must not change. */
     public boolean hasKeysInState(String topic) {
         return states.values().stream()

@@ -84,7 +84,7 @@ public final class RecordErrors {
             lateLoggedMs = nowMs;
             LOG.log(
                     Level.WARNING,
-                    "Step ''{0}'' drops a late record ({1} so far). {2} Allow more with grace or StreamsConfig.idle.",
+                    "Step ''{0}'' drops a late record ({1} so far). {2} Allow more with grace.",
                     step,
                     late,
                     text);

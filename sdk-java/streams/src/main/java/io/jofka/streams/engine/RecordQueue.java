@@ -38,13 +38,16 @@ final class RecordQueue {
     private int restarts;
 
     private long timeMs = UNKNOWN;
+    /** See {@link IdlePartitions}. */
+    private long followedMs = UNKNOWN;
+
     private boolean isAtEnd;
     private boolean wasAtEnd;
     /** When the last record arrived, or the task began. */
     private long receivedMs;
     /** When the partition last had no records beyond those that were added. */
     private long caughtUpMs = UNKNOWN;
-    /** Whether a record is being processed. Meanwhile, the watermark must not follow the clock. */
+    /** Whether a record is being processed. Meanwhile, the partition is not idle. */
     private boolean isHandling;
 
     private boolean isChanged;
@@ -165,6 +168,8 @@ final class RecordQueue {
     void markProcessed(ConsumerRecord<byte[], byte[]> record, boolean wasNew) {
         if (repartition != null && wasNew) {
             repartition.markProcessed(record);
+        } else if (repartition != null) {
+            timeMs = Math.max(timeMs, repartition.time());
         }
         isHandling = false;
         position = record.offset() + 1;
@@ -176,14 +181,29 @@ final class RecordQueue {
         wasAtEnd |= isAtEnd && waiting.isEmpty();
     }
 
-    /** The watermark of the partition. After {@code idleMs} without records it follows the clock, as far as the partition is known to be empty. */
-    long time(long idleMs) {
-        if (repartition != null) {
-            timeMs = Math.max(timeMs, repartition.time());
-        } else if (waiting.isEmpty() && !isHandling && caughtUpMs != UNKNOWN && caughtUpMs - receivedMs >= idleMs) {
-            return Math.max(timeMs, caughtUpMs - idleMs);
-        }
+    /** The time that the partition's own events have reached. */
+    long eventTime() {
         return timeMs;
+    }
+
+    /** For a partition that has had no records for {@code idleMs}, that long before it was last known to be empty; otherwise unknown. */
+    long idleUntil(long idleMs) {
+        return waiting.isEmpty() && !isHandling && caughtUpMs != UNKNOWN && caughtUpMs - receivedMs >= idleMs
+                ? caughtUpMs - idleMs
+                : UNKNOWN;
+    }
+
+    void follow(long othersMs) {
+        followedMs = othersMs;
+    }
+
+    /** The watermark of the partition. While it is idle, it follows other partitions, or the clock. */
+    long time(TimeSettings settings) {
+        if (repartition != null) {
+            return Math.max(timeMs, repartition.time());
+        }
+        long idleUntilMs = idleUntil(settings.idleMs());
+        return idleUntilMs == UNKNOWN ? timeMs : Math.max(timeMs, settings.followsClock() ? idleUntilMs : followedMs);
     }
 
     boolean isChanged() {

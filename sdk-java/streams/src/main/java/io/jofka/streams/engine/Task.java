@@ -8,13 +8,11 @@ import io.jofka.streams.state.Row;
 import io.jofka.streams.state.RowStore;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +59,6 @@ public final class Task {
     private long nowMs;
 
     private long handledBytes;
-
-    /** When a partition that is idle continues with the clock, and how far ahead of it a record may be to move time. */
-    public record TimeSettings(long idleMs, long aheadMs) {}
 
     private record Deferral(StepOutput<?, ?> place, Bytes key) {}
 
@@ -160,6 +155,7 @@ public final class Task {
     public int run(long clockMs, int most) {
         nowMs = clockMs;
         errors.now(clockMs);
+        inputs.updateIdle(clockMs);
         advanceTime();
         int done = 0;
         while (done < most && handleNext()) {
@@ -172,7 +168,7 @@ public final class Task {
     /** Events that wait for the commit must precede the watermark. */
     private void sendWatermarksIfDue() {
         if (!timed.isEmpty() && deferred.isEmpty()) {
-            watermarks.send(nowMs, this::time, outputs);
+            watermarks.send(nowMs, this::time, inputs.idle(), outputs);
         }
     }
 
@@ -253,6 +249,8 @@ public final class Task {
             } else {
                 read(queue.source(), queue, record, events);
             }
+        } else {
+            inputs.idle().read(record, nowMs);
         }
         return new Arrival(queue, record, isNew, events);
     }
@@ -300,6 +298,11 @@ public final class Task {
             inputs.reached(queue, event.timeMs(), nowMs);
             events.add(() -> reader.pass(event, this));
         }
+    }
+
+    /** Lets idle partitions continue as if events of this time had come; for tests. */
+    public void advanceEventTime(long eventMs) {
+        inputs.idle().advanceTo(eventMs);
     }
 
     /** Lets the next run send watermarks at once; for a clock that jumps. */
@@ -374,9 +377,7 @@ public final class Task {
 
     /** The time that the events have reached; empty before the first one. */
     public OptionalLong eventTime() {
-        Set<String> external = new HashSet<>(plan.sources().keySet());
-        external.removeAll(plan.internalTopics().keySet());
-        long time = inputs.time(external, nowMs);
+        long time = inputs.eventTime(plan.internalTopics().keySet());
         return time == RecordQueue.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(time);
     }
 

@@ -2,6 +2,7 @@ package io.jofka.streams.engine;
 
 import io.jofka.sdk.ProducerRecord;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,8 @@ final class WatermarkSender {
     private final long intervalMs;
     private final Map<String, Long> sent = new HashMap<>();
     private long sentMs;
+    private byte[] sentTimes = new byte[0];
+    private long timesSentMs;
 
     WatermarkSender(Plan plan, int number, int tasks) {
         plan.internalTopics().keySet().forEach(topic -> upstreams.put(topic, plan.upstream(topic)));
@@ -28,16 +31,24 @@ final class WatermarkSender {
         this.intervalMs = Math.clamp(2L * tasks * tasks, MIN_INTERVAL_MS, MAX_INTERVAL_MS);
     }
 
-    /** Adds the watermarks that have advanced to the outputs, unless the last ones are recent. */
-    void send(long nowMs, ToLongFunction<Lineage> watermarks, List<ProducerRecord<byte[], byte[]>> outputs) {
+    /** Adds the watermarks to the outputs if they or the times that idle partitions follow have advanced, unless the last ones are recent. */
+    void send(long nowMs, ToLongFunction<Lineage> watermarks, IdlePartitions idle, List<ProducerRecord<byte[], byte[]>> outputs) {
         if (nowMs - sentMs < intervalMs) {
             return;
         }
         sentMs = nowMs;
+        byte[] times = idle.times();
+        // a task that restarts has forgotten the times of the others
+        boolean sendsTimes = times.length > 0 && (!Arrays.equals(times, sentTimes) || nowMs - timesSentMs >= MAX_INTERVAL_MS);
+        if (sendsTimes) {
+            sentTimes = times;
+            timesSentMs = nowMs;
+        }
         upstreams.forEach((topic, upstream) -> {
             long time = upstream.topics().isEmpty() ? RecordQueue.UNKNOWN : watermarks.applyAsLong(upstream);
-            if (time > sent.getOrDefault(topic, RecordQueue.UNKNOWN)) {
-                sent.put(topic, time);
+            if (time > sent.getOrDefault(topic, RecordQueue.UNKNOWN)
+                    || (sendsTimes && !upstream.topics().isEmpty())) {
+                sent.merge(topic, time, Math::max);
                 for (int partition = 0; partition < tasks; partition++) {
                     outputs.add(new ProducerRecord<>(
                             topic,
@@ -45,7 +56,7 @@ final class WatermarkSender {
                             Instant.ofEpochMilli(Math.max(0, time)),
                             null,
                             null,
-                            List.of(RepartitionTopic.watermark(number, time))));
+                            RepartitionTopic.with(IdlePartitions.headers(times), RepartitionTopic.watermark(number, time))));
                 }
             }
         });

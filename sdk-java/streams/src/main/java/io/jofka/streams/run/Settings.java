@@ -1,6 +1,6 @@
 package io.jofka.streams.run;
 
-import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TimeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -5,8 +5,8 @@ import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
@@ -30,7 +30,7 @@ final class SimulatedCluster {
     /** Each crash causes more work, so that a large topology would never finish if they continued. */
     private static final int DISTURBED_TURNS = 200;
 
-    private static final TimeSettings TIME = new TimeSettings(1000, 60_000);
+    private static final TimeSettings TIME = TimeSettings.DEFAULTS;
 
     private final Plan plan;
     private final int partitions;
@@ -44,6 +44,9 @@ final class SimulatedCluster {
 
     private final long beganMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private long nowMs = beganMs;
+    /** The event time up to which the test has advanced. */
+    private long advancedMs = Long.MIN_VALUE;
+
     private int keyless;
     private boolean isAdvancing;
     private boolean isExactlyOnce = true;
@@ -102,6 +105,7 @@ final class SimulatedCluster {
                 task.received(at.getKey(), written.getOrDefault(at.getKey() + number, beganMs));
                 task.atEnd(at.getKey(), end == log.size(), end == log.size() ? nowMs : Task.NOT_CAUGHT_UP);
             }
+            task.advanceEventTime(advancedMs);
             if (isAdvancing) {
                 task.expediteWatermarks();
             }
@@ -147,6 +151,7 @@ final class SimulatedCluster {
     void advance(long timeMs) {
         runUntilIdle();
         nowMs = timeMs;
+        advancedMs = timeMs - TIME.idleMs();
         isAdvancing = true;
         runUntilIdle();
         isAdvancing = false;

@@ -90,7 +90,7 @@ public final class TopologyTest {
         return this;
     }
 
-    /** Lets time pass. */
+    /** Lets time pass, as if later events came in every partition: windows close, and timers fire. */
     public TopologyTest advance(Duration time) {
         now = now.plus(time);
         eventTime = now;

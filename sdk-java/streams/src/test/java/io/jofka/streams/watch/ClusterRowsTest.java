@@ -13,8 +13,8 @@ import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.StoredRows;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.HeapStore;
 import java.io.IOException;
@@ -68,7 +68,7 @@ class ClusterRowsTest {
     }
 
     private void turn(TaskWatch watch) {
-        Task task = new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
+        Task task = new Task(plan, 0, 1, Map.of(), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         watch.update(task, rows, Map::of);
     }
 

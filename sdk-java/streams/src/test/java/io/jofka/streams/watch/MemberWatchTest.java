@@ -9,8 +9,8 @@ import io.jofka.sdk.Serde;
 import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.HeapStore;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +24,7 @@ class MemberWatchTest {
         topology.stream(Topic.of("clicks", Serde.text(), Serde.text())).count("count");
         HeapStore rows = new HeapStore();
         Task task = new Task(
-                topology.plan(), 0, 1, Map.of("clicks", 1), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
+                topology.plan(), 0, 1, Map.of("clicks", 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         MemberWatch member = new MemberWatch();
         try (TaskWatch watch = member.begin(0)) {
             watch.update(task, rows, Map::of);

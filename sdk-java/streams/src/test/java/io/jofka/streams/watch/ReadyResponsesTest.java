@@ -15,8 +15,8 @@ import io.jofka.streams.Topology;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.StoredRows;
 import io.jofka.streams.engine.Task;
-import io.jofka.streams.engine.Task.TimeSettings;
 import io.jofka.streams.engine.TaskEnvironment;
+import io.jofka.streams.engine.TimeSettings;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
@@ -65,7 +65,7 @@ class ReadyResponsesTest {
         CountDownLatch asked = new CountDownLatch(20);
         try (TaskWatch watch = member.begin(0)) {
             watch.update(
-                    new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE), rows, Map::of);
+                    new Task(plan, 0, 1, Map.of(), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE), rows, Map::of);
             watch.markRunning(asked::countDown);
             List<StreamsQuestion> questions = LongStream.range(0, 20)
                     .mapToObj(id -> new StreamsQuestion(id, "count", "k", "text", -1, 1))
@@ -84,7 +84,7 @@ class ReadyResponsesTest {
         Bytes stored = new StoredRows(Objects.requireNonNull(plan.states().get("count"))).storedKey(keys.toBytes(key));
         rows.apply(List.of(new Row(stored, Serde.int64().toBytes(5L))), 1);
         MemberWatch member = new MemberWatch();
-        Task task = new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
+        Task task = new Task(plan, 0, 1, Map.of(), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         try (TaskWatch watch = member.begin(0)) {
             watch.update(task, rows, Map::of);
             StreamsQuestion question = new StreamsQuestion(1, "count", typed, "text", -1, 1);
