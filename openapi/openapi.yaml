@@ -928,8 +928,8 @@ paths:
       tags: [Groups]
       summary: Join or rejoin a group
       description: |
-        The caller chooses the member name, so the request is idempotent on every node. It returns a new cursor that
-        starts at the committed offsets. The response is sent when partitions are assigned, when the assignment has none
+        The caller chooses the member name, so the request can be repeated on every node. It fences the member's earlier
+        cursors, and returns one that starts at the committed offsets. The response is sent when partitions are assigned, when the assignment has none
         for this member, or after `waitMs`.
       parameters:
         - {name: waitMs, in: query, description: How long to wait for partitions that another member has not released yet, schema: {type: integer, format: int32, minimum: 0, maximum: 60000, default: 3000}}
@@ -965,6 +965,7 @@ paths:
         * 404 `UNKNOWN_MEMBER_ID`: the session of the member has expired. Rejoin the group.
         * 409 `FENCED_MEMBER_EPOCH`: the cursor is outdated. The response contains the current `memberEpoch` and
           `assignment`. Rejoin the group to get a new cursor.
+        * 409 `FENCED_INSTANCE_ID`: a later join has taken over the member. Stop, unless that join was your own.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PollRequest'}}}}
       responses:
         '200': {description: Records and the cursor after them, content: {application/json: {schema: {$ref: '#/components/schemas/PollResult'}}}}
@@ -4431,7 +4432,7 @@ components:
         topics: {type: array, maxItems: 1000, items: {type: string}, description: Reset all partitions of these topics}
         offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/FetchPosition'}, description: New offset of each partition}
         partitions: {type: array, minItems: 1, items: {type: integer, format: int32, minimum: 0}, description: Reset only these partitions of the one topic in topics}
-        allowSkip: {type: boolean, description: "Whether the reset may skip unread records. By default it may, unless it goes to a time ago"}
+        allowSkip: {type: boolean, description: "Whether the reset may skip unread records. By default it may, unless it goes to a time"}
       example: {to: earliest, topics: [orders]}
     OffsetMove:
       type: object
