@@ -92,12 +92,6 @@ public final class StreamsConfig {
     }
 
     Settings settings() {
-        return new Settings(
-                dir,
-                commitEvery,
-                isExactlyOnce,
-                standby,
-                sessionTimeout,
-                time);
+        return new Settings(dir, commitEvery, isExactlyOnce, standby, sessionTimeout, time);
     }
 }

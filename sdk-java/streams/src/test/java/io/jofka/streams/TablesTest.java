@@ -221,7 +221,6 @@ class TablesTest {
     }
 
     private static Task task(Topology topology, HeapStore store) {
-        return new Task(
-                topology.plan(), 0, 1, Map.of("orders", 1), store, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
+        return new Task(topology.plan(), 0, 1, Map.of("orders", 1), store, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
     }
 }

@@ -41,13 +41,7 @@ class TimersTest {
         MemoryBudget budget = new MemoryBudget(1 << 20);
         try (FileStore rows = new FileStore(directory, budget)) {
             Task task = new Task(
-                    topology.plan(),
-                    0,
-                    1,
-                    Map.of("clicks", 1),
-                    rows,
-                    TimeSettings.DEFAULTS,
-                    TaskEnvironment.NONE);
+                    topology.plan(), 0, 1, Map.of("clicks", 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
             long before = budget.used();
             byte[] key = "visitor".getBytes(StandardCharsets.UTF_8);
             for (int i = 0; i < 20_000; i++) {
@@ -102,8 +96,8 @@ class TimersTest {
 
     /** Runs a task with one record and commits. Returns how many records came too late. */
     private static long play(Topology topology, HeapStore rows, String topic, Instant time) {
-        Task task = new Task(
-                topology.plan(), 0, 1, Map.of(topic, 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
+        Task task =
+                new Task(topology.plan(), 0, 1, Map.of(topic, 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         long offset = Math.max(0, task.positions().getOrDefault(topic, 0L));
         task.add(new ConsumerRecord<>(topic, 0, offset, time.toEpochMilli(), new byte[1], new byte[1], List.of()));
         task.run(NOON.toEpochMilli(), 10);

@@ -63,7 +63,8 @@ class WatermarksTest {
                     case "alone" -> in;
                     case "merged" -> in.merge(topology.stream(OTHER));
                     case "repartitioned" -> in.keyBy(own, _ -> "all");
-                    case "repartitioned and merged" -> in.merge(topology.stream(OTHER).keyBy(own, _ -> "all"));
+                    case "repartitioned and merged" ->
+                        in.merge(topology.stream(OTHER).keyBy(own, _ -> "all"));
                     default -> in.leftJoin(topology.table(OTHER), (event, _) -> event);
                 });
         Instant yesterday = BEGIN.minus(Duration.ofDays(1));
@@ -74,7 +75,9 @@ class WatermarksTest {
                 }
                 for (int minute = 0; minute < 3; minute++) {
                     rest(test, BEGIN.plusSeconds(120L * minute));
-                    test.at(yesterday.plusSeconds(60L * minute)).send(IN, "k", "a").send(IN, "k", "b");
+                    test.at(yesterday.plusSeconds(60L * minute))
+                            .send(IN, "k", "a")
+                            .send(IN, "k", "b");
                 }
                 rest(test, BEGIN.plusSeconds(360));
                 assertThat(test.errors(), is(empty()));

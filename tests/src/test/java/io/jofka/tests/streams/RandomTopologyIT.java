@@ -41,7 +41,10 @@ class RandomTopologyIT {
                         .toList();
                 all.forEach(random -> load(client, producer, random));
                 List<Streams> apps = all.stream()
-                        .map(random -> Streams.start(client, random.topology, new StreamsConfig().dir(folder).idle(Duration.ofSeconds(1))))
+                        .map(random -> Streams.start(
+                                client,
+                                random.topology,
+                                new StreamsConfig().dir(folder).idle(Duration.ofSeconds(1))))
                         .toList();
                 try {
                     for (RandomTopology random : all) {

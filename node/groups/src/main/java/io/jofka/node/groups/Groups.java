@@ -75,7 +75,8 @@ public final class Groups implements NodeFeature {
         OffsetService offsets = platform.partitions().offsets();
         GroupKind kind = new GroupKind(
                 config,
-                new IdleOffsets(platform.node(), partition -> logStart(offsets, partition), Thread::startVirtualThread));
+                new IdleOffsets(
+                        platform.node(), partition -> logStart(offsets, partition), Thread::startVirtualThread));
         this.coordination = new GroupCoordination(
                 platform.node(), node.broker(), platform.metadata(), platform.net(), kind, node.expectedBrokers());
         serve(platform, node.extensions(), coordination);

@@ -32,14 +32,19 @@ final class WatermarkSender {
     }
 
     /** Adds the watermarks to the outputs if they or the times that idle partitions follow have advanced, unless the last ones are recent. */
-    void send(long nowMs, ToLongFunction<Lineage> watermarks, IdlePartitions idle, List<ProducerRecord<byte[], byte[]>> outputs) {
+    void send(
+            long nowMs,
+            ToLongFunction<Lineage> watermarks,
+            IdlePartitions idle,
+            List<ProducerRecord<byte[], byte[]>> outputs) {
         if (nowMs - sentMs < intervalMs) {
             return;
         }
         sentMs = nowMs;
         byte[] times = idle.times();
         // a task that restarts has forgotten the times of the others
-        boolean sendsTimes = times.length > 0 && (!Arrays.equals(times, sentTimes) || nowMs - timesSentMs >= MAX_INTERVAL_MS);
+        boolean sendsTimes =
+                times.length > 0 && (!Arrays.equals(times, sentTimes) || nowMs - timesSentMs >= MAX_INTERVAL_MS);
         if (sendsTimes) {
             sentTimes = times;
             timesSentMs = nowMs;
@@ -56,7 +61,8 @@ final class WatermarkSender {
                             Instant.ofEpochMilli(Math.max(0, time)),
                             null,
                             null,
-                            RepartitionTopic.with(IdlePartitions.headers(times), RepartitionTopic.watermark(number, time))));
+                            RepartitionTopic.with(
+                                    IdlePartitions.headers(times), RepartitionTopic.watermark(number, time))));
                 }
             }
         });

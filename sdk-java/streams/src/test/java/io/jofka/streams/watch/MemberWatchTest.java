@@ -23,8 +23,8 @@ class MemberWatchTest {
         Topology topology = new Topology("app");
         topology.stream(Topic.of("clicks", Serde.text(), Serde.text())).count("count");
         HeapStore rows = new HeapStore();
-        Task task = new Task(
-                topology.plan(), 0, 1, Map.of("clicks", 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
+        Task task =
+                new Task(topology.plan(), 0, 1, Map.of("clicks", 1), rows, TimeSettings.DEFAULTS, TaskEnvironment.NONE);
         MemberWatch member = new MemberWatch();
         try (TaskWatch watch = member.begin(0)) {
             watch.update(task, rows, Map::of);

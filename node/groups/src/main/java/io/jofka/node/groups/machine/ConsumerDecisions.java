@@ -85,7 +85,8 @@ record ConsumerDecisions(
         Optional<Member> before = old.map(GroupMember::metadata);
         Member self = toMemberRecord(before, request);
         // a REST client chooses the member id, so the earlier holder may still run: its cursors need an older epoch
-        Optional<GroupMember> fenced = old.filter(member -> request.client().isRest() && member.id().equals(self.member()));
+        Optional<GroupMember> fenced =
+                old.filter(member -> request.client().isRest() && member.id().equals(self.member()));
         boolean needsEpoch = fenced.isPresent()
                 && fenced.get().current().epoch() == found.orElseThrow().epoch();
         fenced.ifPresentOrElse(

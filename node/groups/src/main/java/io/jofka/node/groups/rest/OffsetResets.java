@@ -77,7 +77,10 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
                 .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic));
         List<OffsetMove> views = moves.stream().map(this::view).toList();
         if (!dryRun && !moves.isEmpty()) {
-            rejectUnwantedSkip(Objects.requireNonNullElse(wanted.allowSkip(), !moves.getFirst().isToTime()), views);
+            rejectUnwantedSkip(
+                    Objects.requireNonNullElse(
+                            wanted.allowSkip(), !moves.getFirst().isToTime()),
+                    views);
             commit(group, moves);
         }
         return views;
@@ -245,7 +248,13 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
             // Only an offset may skip the records of an open transaction. A group that has read past them stays there.
             offset = Math.max(position, to.resolveClamped(offsets, partition, Isolation.READ_COMMITTED));
         }
-        return new Move(topic, partition, committed.getOrDefault(partition, -1L), position, offset, to instanceof OffsetSpec.AtTime);
+        return new Move(
+                topic,
+                partition,
+                committed.getOrDefault(partition, -1L),
+                position,
+                offset,
+                to instanceof OffsetSpec.AtTime);
     }
 
     private void commit(String group, List<Move> moves) {

@@ -58,8 +58,8 @@ final class OffsetExpiryTest {
     }
 
     private void deleteRecordsBefore(long start) {
-        coordinator.expiry = new ExpireOffsets(
-                Map.of(partition("orders", 0), start, partition("orders", 1), start), Long.MIN_VALUE);
+        coordinator.expiry =
+                new ExpireOffsets(Map.of(partition("orders", 0), start, partition("orders", 1), start), Long.MIN_VALUE);
     }
 
     @Test

@@ -359,7 +359,9 @@ public final class ResidentMember {
 
     private static boolean isDropped(ProblemException rejection) {
         Fault fault = rejection.problem().fault();
-        return fault == Fault.UNKNOWN_MEMBER_ID || fault == Fault.FENCED_MEMBER_EPOCH || fault == Fault.FENCED_INSTANCE_ID;
+        return fault == Fault.UNKNOWN_MEMBER_ID
+                || fault == Fault.FENCED_MEMBER_EPOCH
+                || fault == Fault.FENCED_INSTANCE_ID;
     }
 
     private static void requireRead(String topic) {
