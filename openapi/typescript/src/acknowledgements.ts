@@ -1,5 +1,5 @@
 import type { Call, Connection } from './connection.js';
-import { fromProblem, isRetriable, type JofkaError } from './errors.js';
+import { fromProblem, hasCode, isRetriable, type JofkaError } from './errors.js';
 import type { AcknowledgeResult, Acknowledgement } from './schemas.js';
 import { Condition, pause } from './waiting.js';
 
@@ -40,7 +40,7 @@ export class Acknowledgements {
   }
 
   /** Sends waiting outcomes with a receive, which saves a request. Extensions would wait too long there. */
-  sendAlong<T extends AcknowledgeResult>(callWith: (acks: Acknowledgement[]) => Call<T>): Promise<T> {
+  sendAlong<T extends AcknowledgeResult>(callWith: (acks: Acknowledgement[]) => Call<T>): Promise<T | undefined> {
     const taken = this.#outcomes.splice(0, MAX_ACKS);
     return this.#send(taken, callWith(taken.map(({ ack }) => ack)));
   }
@@ -85,20 +85,28 @@ export class Acknowledgements {
     this.#changed.notify();
   }
 
-  /** What the request fails to deliver waits again, since repeating an acknowledgement does no harm. */
-  async #send<T extends AcknowledgeResult>(taken: PendingAck[], call: Call<T>, signal?: AbortSignal): Promise<T> {
+  /**
+   * What the request fails to deliver waits again, since repeating an acknowledgement does no harm.
+   * Returns nothing if a lock was lost.
+   */
+  async #send<T extends AcknowledgeResult>(taken: PendingAck[], call: Call<T>, signal?: AbortSignal) {
     const sentMs = performance.now();
-    let response: T;
+    let response: T | undefined;
+    let results: AcknowledgeResult['results'] | undefined;
     try {
       response = await this.#connection.send(call, signal);
+      results = response.results;
     } catch (error) {
-      for (const pending of taken) {
-        this.add(pending);
+      results = hasCode(error, 'LOCK_LOST') ? (error as JofkaError).problem?.results : undefined;
+      if (!results) {
+        for (const pending of taken) {
+          this.add(pending);
+        }
+        throw error;
       }
-      throw error;
     }
     taken.forEach((pending, index) => {
-      const problem = response.results[index]?.problem;
+      const problem = results?.[index]?.problem;
       pending.settle(problem && fromProblem(problem), sentMs);
     });
     return response;

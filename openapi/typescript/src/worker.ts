@@ -133,7 +133,7 @@ export class Worker<V = unknown> {
       const sentMs = performance.now();
       let records: ReceivedRecord[] = [];
       try {
-        ({ records } = await this.#acks.sendAlong((acks) => this.#receiveCall(acks)));
+        records = (await this.#acks.sendAlong((acks) => this.#receiveCall(acks)))?.records ?? [];
         failures = 0;
       } catch (error) {
         if (!isRetriable(error)) {

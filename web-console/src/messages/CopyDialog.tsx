@@ -7,7 +7,6 @@ import { Dialog } from '../ui/Dialog';
 import { Checkbox, Field } from '../ui/Field';
 import { plural } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
-import { EarlierReplay } from './EarlierReplay';
 import { FailedNotice } from './FailedNotice';
 import { HeldBack } from './HeldBackNotice';
 import { type LogRecord, recordKey } from './incoming';
@@ -17,7 +16,7 @@ import { schemaFormatsOf, useView } from './view';
 
 type Place = Pick<LogRecord, 'partition' | 'offset'>;
 
-const UNFINISHED = 'Not all records are sent. If you leave now, a new copy repeats those that are. Leave anyway?';
+const UNFINISHED = 'Not all records are sent. If you leave now, a new copy repeats those that are, apart from dead letters. Leave anyway?';
 
 interface CopyDialogProps {
   search: Search;
@@ -35,6 +34,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
   const [view] = useView(topic);
   const [keepPartitions = target === topic, setKeepPartitions] = useState<boolean>();
   const [isOnlyOrigin, setOnlyOrigin] = useState(true);
+  const [sendsAgain, setSendsAgain] = useState(false);
   const [skipped, setSkipped] = useState<Place[]>([]);
   const isSelection = selected.length > 0;
   const records = selected
@@ -47,6 +47,7 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
   const query = {
     ...(!isSelection && { ...copyQuery(search, ...others), ...schemaFormatsOf(view), readerVersion }),
     anyOrigin: !isOnlyOrigin,
+    again: sendsAgain || undefined,
   };
   const request = { topic, query, body: { target, keepPartitions, ...(isSelection && { records }) } };
   const { copied, isRunning, error, start, stop, reset } = useCopy(request);
@@ -94,11 +95,15 @@ export function CopyDialog({ search, selected, listed, close }: CopyDialogProps)
             Leave out dead letters of other topics than {target || 'the target'}
           </Checkbox>
         )}
+        {(hasOrigins || sendsAgain || Boolean(copied?.sentBefore)) && (
+          <Checkbox checked={sendsAgain} change={setSendsAgain}>
+            Include dead letters that were sent before
+          </Checkbox>
+        )}
         <Checkbox checked={keepPartitions} change={setKeepPartitions}>
           Keep the partitions; otherwise {hasOrigins ? 'dead letters return to theirs' : 'the keys choose them'}
         </Checkbox>
       </fieldset>
-      {hasOrigins && target && !hasBegun && <EarlierReplay target={target} />}
       <Curl of={copyCall(request)} />
       <div className="pinned">
         {copied && (hasBegun || copied.dryRun || copied.atEnd) && (
@@ -149,8 +154,8 @@ function CopyProgress({
   isFiltered: boolean;
   close: () => void;
 }) {
-  const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, otherOrigins = 0, progress } = of;
-  const filtered = progress.scanned - copied - otherOrigins;
+  const { dryRun, copied, atEnd, missedOffsets, heldBackOffsets, otherOrigins = 0, sentBefore = 0, progress } = of;
+  const filtered = progress.scanned - copied - otherOrigins - sentBefore;
   return (
     <>
       <div className={`notice ${atEnd ? 'ok' : isRunning ? '' : 'leader'}`} role="status">
@@ -160,6 +165,7 @@ function CopyProgress({
         </strong>
         {atEnd && isFiltered && filtered > 0 && <span>Left out by the filters: {plural(filtered, 'record')}.</span>}
         {otherOrigins > 0 && <span>Left out: {plural(otherOrigins, 'dead letter')} of other topics.</span>}
+        {sentBefore > 0 && <span>Left out as sent before: {plural(sentBefore, 'dead letter')}.</span>}
         {!atEnd && (
           <progress
             aria-label="Progress of the copy"

@@ -4,11 +4,10 @@ import { api, type Call, Failure, run } from '../api/client';
 import { EmptyState } from '../ui/AsyncContent';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
-import { Checkbox, Field, Input } from '../ui/Field';
+import { Field, Input } from '../ui/Field';
 import { groupDigits } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { inputFormatOf } from './decoders';
-import { HeldBackNotice } from './HeldBackNotice';
 import { asText, type LogRecord } from './incoming';
 import { partOf } from './outgoing';
 import { RecordDetails, SHOWN_BYTES } from './RecordDetails';
@@ -17,7 +16,6 @@ import { formatsOf, type Preview, useView } from './view';
 interface Lookup {
   key?: string;
   keyBase64?: string;
-  partition?: 'all';
 }
 
 const absences: Record<string, string> = { UNKNOWN_KEY: 'No record has this key', KEY_DELETED: 'This key was deleted' };
@@ -55,10 +53,9 @@ export function LatestDialog({
   close: () => void;
 }) {
   const [view] = useView(topic);
-  const [form, setForm] = useState<Lookup & { key: string }>({ key: initialKey });
+  const [key, setKey] = useState(initialKey);
   const format = inputFormatOf(view.key);
-  const { members, error } = partOf('key', format, form.key);
-  const lookup = { ...members, partition: form.partition };
+  const { members: lookup, error } = partOf('key', format, key);
   const [asked, setAsked] = useState<{ lookup: Lookup; at: number }>();
   const query = useQuery({
     queryKey: ['latest', topic, asked],
@@ -80,18 +77,11 @@ export function LatestDialog({
         hint={
           format === 'text' ? 'As text, or as JSON if keys have a schema' : `As ${format}, like the keys in the list`
         }
-        error={form.key ? error : undefined}
+        error={key ? error : undefined}
       >
-        <Input value={form.key} change={(key) => setForm({ ...form, key })} />
+        <Input value={key} change={setKey} />
       </Field>
-      <Checkbox
-        checked={form.partition === 'all'}
-        change={(all) => setForm({ ...form, partition: all ? 'all' : undefined })}
-      >
-        Compare all partitions, in case the key was written to more than one
-      </Checkbox>
       <Curl of={latest(topic, lookup)} />
-      {asked && <HeldBackNotice key={asked.at} topic={topic} />}
       {searching && <p role="status">Searching…</p>}
       {absence ? (
         <EmptyState title={absence}>{query.error?.message}</EmptyState>

@@ -25,7 +25,7 @@ export function LiveTail({ topic, partition, filters, preview, listing }: LiveTa
   const [paused, setPaused] = useState(false);
   const tail = useTail(topic, partition, filters, preview, paused);
   // An EventSource does not say why it was rejected, so an ordinary request finds out.
-  const query = { ...filterQuery(filters), from: 'latest', maxRecords: 1 };
+  const query = { ...filterQuery(filters), from: 'latest', maxRecords: 1, isolation: 'readCommitted' as const };
   const probe = useApiQuery(
     ['tail', topic, query],
     (fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }),

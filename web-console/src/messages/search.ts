@@ -47,6 +47,8 @@ export function pageCall(
     to: until,
     maxRecords: PAGE_SIZE,
     timeoutMs: SCAN_MS,
+    // The list says itself what an open transaction holds back.
+    isolation: 'readCommitted' as const,
     ...preview,
   };
   if (partition === undefined) {

@@ -10,7 +10,7 @@ const PAGE_TIMEOUT_MS = 60_000;
 export interface CopyRequest {
   topic: string;
   query: ReturnType<typeof copyQuery> &
-    ReturnType<typeof schemaFormatsOf> & { anyOrigin: boolean; readerVersion?: string };
+    ReturnType<typeof schemaFormatsOf> & { anyOrigin: boolean; again?: boolean; readerVersion?: string };
   body: Schema['CopySpec'];
 }
 
@@ -99,6 +99,7 @@ function add(before: CopyTotals, page: Schema['CopyResult']): CopyTotals {
     missedOffsets: before.missedOffsets + page.missedOffsets,
     heldBackOffsets: before.heldBackOffsets + page.heldBackOffsets,
     otherOrigins: (before.otherOrigins ?? 0) + (page.otherOrigins ?? 0),
+    sentBefore: (before.sentBefore ?? 0) + (page.sentBefore ?? 0),
     progress: addProgress(before.progress, page.progress),
   };
 }

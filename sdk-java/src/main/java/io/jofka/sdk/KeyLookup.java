@@ -35,13 +35,13 @@ public final class KeyLookup {
         parameters.put("keyBase64", Base64.getEncoder().encodeToString(key));
     }
 
-    /** Scans only this partition. By default, the key's partition is scanned first, and the others if it lacks the key. */
+    /** Scans only this partition. That is faster, but misses a newer record in another partition. */
     public KeyLookup partition(int number) {
         parameters.put("partition", Integer.toString(number));
         return this;
     }
 
-    /** Compares the newest records of all partitions by timestamp. */
+    /** Compares the newest records of all partitions by timestamp, which is the default. */
     public KeyLookup allPartitions() {
         parameters.put("partition", "all");
         return this;

@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
@@ -52,8 +53,9 @@ record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
     /** Returns for each acknowledgement whether it has succeeded; if not, the lock is lost. */
     List<Boolean> acknowledge(List<Map<String, Object>> acks, Duration timeout) {
         HttpRequest request = post("acknowledge", Map.of("acks", acks)).timeout(timeout);
-        if (!(Json.members(nodes.call(request).body()).get("results") instanceof List<?> results)
-                || results.size() != acks.size()) {
+        byte[] body = nodes.call(request, problem -> problem.code().equals(Fault.LOCK_LOST.name()))
+                .body();
+        if (!(Json.members(body).get("results") instanceof List<?> results) || results.size() != acks.size()) {
             throw new DataException("The response lacks the results of the acknowledgements.", null);
         }
         return results.stream()

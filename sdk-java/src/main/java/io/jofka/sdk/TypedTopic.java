@@ -1,6 +1,7 @@
 package io.jofka.sdk;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.fault.Problem;
 import io.jofka.api.model.RecordResult;
 import io.jofka.api.model.TopicSchemas;
 import io.jofka.sdk.error.JofkaException;
@@ -95,10 +96,24 @@ public final class TypedTopic {
 
     /** Empty while an earlier attempt is still running. */
     private Optional<List<RecordResult>> attempt(HttpRequest request) {
-        return Optional.of(nodes.call(request, problem -> problem.code().equals(Fault.REQUEST_RUNNING.name())))
-                .filter(HttpResponse::isOk)
-                .map(response -> Json.readAll(
-                        Json.rawMembers(response.text()).getOrDefault("results", "null"), RecordResult.class));
+        HttpResponse response = nodes.call(request, problem -> isRunning(problem) || isPartial(problem));
+        String results = Json.rawMembers(response.text()).get("results");
+        if (response.isOk() || results != null) {
+            return Optional.of(Json.readAll(Objects.requireNonNullElse(results, "null"), RecordResult.class));
+        } else if (isRunning(response.problem())) {
+            return Optional.empty();
+        }
+        throw new ProblemException(response.problem());
+    }
+
+    private static boolean isRunning(Problem problem) {
+        return problem.code().equals(Fault.REQUEST_RUNNING.name());
+    }
+
+    /** Whether the problem names the records that have failed. */
+    private static boolean isPartial(Problem problem) {
+        return problem.code().equals(Fault.OUTCOME_UNKNOWN.name())
+                && !problem.errors().isEmpty();
     }
 
     private static boolean hasRetriableError(List<RecordResult> results) {

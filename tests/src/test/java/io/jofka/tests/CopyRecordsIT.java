@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -220,6 +221,49 @@ class CopyRecordsIT {
         assertThat(lines("held-to", "").text(), is("before\n"));
         assertThat(lines("held", "").text(), containsString("hides the records of partition 0 from offset 1 on"));
         assertThat(lines("held", "?isolation=readCommitted").text(), is("before\n"));
+
+        produce("held", 1, _ -> "{'key':'k','value':'hidden'}");
+        List<String> hidden = List.of(
+                "records/latest?key=k",
+                "records?keyEquals=k",
+                "records?keyEquals=k&order=newest",
+                "partitions/0/records?keyEquals=k",
+                "partitions/0/records?keyEquals=k&order=newest");
+        hidden.stream()
+                .map(path -> CompletableFuture.supplyAsync(
+                        () -> api.get("/topics/held/" + path), Thread::startVirtualThread))
+                .toList()
+                .forEach(answer -> assertThat(answer.join().problem(), is("search-incomplete")));
+        assertThat(api.get("/topics/held/records?keyEquals=k&waitMs=1").text(), containsString("\"atEnd\":false"));
+        assertThat(api.get("/topics/held/records?keyEquals=other").text(), containsString("\"atEnd\":true"));
+        assertThat(api.get("/topics/held/records/latest?key=other").problem(), is("unknown-key"));
+        assertThat(
+                api.get("/topics/held/records/latest?key=k&isolation=readCommitted")
+                        .problem(),
+                is("unknown-key"));
+        api.post("/transactions/open/abort", json("{'cursor':'" + cursor + "'}"))
+                .orFail();
+        hidden.forEach(path -> assertThat(api.get("/topics/held/" + path).text(), containsString("\"hidden\"")));
+    }
+
+    @Test
+    void aChangeWithAConditionThatItsOperationLacksIsRejected() {
+        api.createTopic("conditional", 1, Map.of());
+        for (String header : List.of("If-Match", "if-none-match", "If-Unmodified-Since")) {
+            Map<String, String> headers = Map.of("Content-Type", "application/json", header, "*");
+            for (String path :
+                    List.of("/topics/conditional/records", "//topics/conditional", "/transactions", "/topics")) {
+                Rest.Answer answer =
+                        api.post(path, json("{'records':[{'value':1}]}").getBytes(StandardCharsets.UTF_8), headers);
+                assertThat(answer.text(), containsString("does not support the condition"));
+            }
+            assertThat(
+                    api.get("/topics/conditional/records", headers)
+                            .json()
+                            .path("records")
+                            .size(),
+                    is(0));
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ package io.jofka.api.model;
  * @param missedOffsets offsets whose records were deleted before the copy reached them
  * @param heldBackOffsets in the first page: offsets that the copy leaves out because they wait for open transactions
  * @param otherOrigins dead letters that were left out because they name another topic than the target
+ * @param sentBefore dead letters that were left out because they were sent to the target before
  */
 public record CopyResult(
         int copied,
@@ -15,4 +16,5 @@ public record CopyResult(
         SearchProgress progress,
         long missedOffsets,
         long heldBackOffsets,
-        int otherOrigins) {}
+        int otherOrigins,
+        int sentBefore) {}

@@ -35,8 +35,7 @@ final class GetCommand implements Callable<Integer> {
     @Option(
             names = {"-p", "--partition"},
             paramLabel = "N|all",
-            description =
-                    "Scan only this partition, or compare all by timestamp. Default: the key's partition, then the others.")
+            description = "Scan only this partition. By default, all are compared by timestamp.")
     private @Nullable String partition;
 
     @Mixin

@@ -30,6 +30,9 @@ final class RecordCopy {
     @Option(names = "--any-origin", description = "Also copy dead letters that came from other topics than the target.")
     private boolean takesAnyOrigin;
 
+    @Option(names = "--again", description = "Also copy dead letters that were sent to the target before.")
+    private boolean sendsAgain;
+
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue a copy that has stopped.")
     private Optional<String> cursor = Optional.empty();
 
@@ -42,10 +45,12 @@ final class RecordCopy {
     private long missed;
     private long heldBack;
     private long otherOrigins;
+    private long sentBefore;
     private @Nullable String firstFailure;
 
     /** The result for {@code --output json}. */
-    public record Summary(long copied, long failed, long missedOffsets, long heldBackOffsets, long otherOrigins) {}
+    public record Summary(
+            long copied, long failed, long missedOffsets, long heldBackOffsets, long otherOrigins, long sentBefore) {}
 
     ExitCode run(Main main, String topic, String target, Map<String, String> filters) {
         Usage.rejectIf(!selected.isEmpty() && !filters.isEmpty(), "give either --record or filters");
@@ -94,6 +99,9 @@ final class RecordCopy {
         if (takesAnyOrigin) {
             parameters.put("anyOrigin", "true");
         }
+        if (sendsAgain) {
+            parameters.put("again", "true");
+        }
         parameters.put("dryRun", Boolean.toString(dryRun));
         return parameters;
     }
@@ -106,6 +114,7 @@ final class RecordCopy {
         missed += page.missedOffsets();
         heldBack += page.heldBackOffsets();
         otherOrigins += page.otherOrigins();
+        sentBefore += page.sentBefore();
         firstFailure = firstFailure == null ? page.progress().firstFailure() : firstFailure;
     }
 
@@ -118,7 +127,7 @@ final class RecordCopy {
 
     private ExitCode report(Main main, String target) {
         if (main.out().json()) {
-            main.out().json(new Summary(copied, failed, missed, heldBack, otherOrigins));
+            main.out().json(new Summary(copied, failed, missed, heldBack, otherOrigins, sentBefore));
         }
         main.out()
                 .printMessage((dryRun ? "Would copy " : "Copied ") + NumberFormat.of(copied, "record") + " to " + target
@@ -137,6 +146,10 @@ final class RecordCopy {
             main.warn("The copy leaves out " + NumberFormat.of(otherOrigins, "dead letter") + " of other topics than "
                     + target + "; --any-origin includes those.");
         }
-        return missed > 0 || (copied == 0 && failed + otherOrigins > 0) ? ExitCode.INPUT : ExitCode.DONE;
+        if (sentBefore > 0) {
+            main.note("The copy leaves out " + NumberFormat.of(sentBefore, "dead letter") + " that " + target
+                    + " has received before; --again includes those.");
+        }
+        return missed > 0 || (copied + sentBefore == 0 && failed + otherOrigins > 0) ? ExitCode.INPUT : ExitCode.DONE;
     }
 }

@@ -74,7 +74,7 @@ public final class QueueWorker extends Client implements AutoCloseable {
             Rest.Answer answer = nodes.current().post(path + operation, body);
             return answer.status() > 500
                     ? Rest.JSON.missingNode()
-                    : answer.orFail().json();
+                    : (answer.status() == 409 && answer.json().has("results") ? answer : answer.orFail()).json();
         } catch (UncheckedIOException down) {
             return Rest.JSON.missingNode();
         }

@@ -132,7 +132,8 @@ final class RestProducer extends Client {
     private void once(String path, String body, Map<String, String> headers, List<RecordId> ids) {
         try {
             Rest.Answer answer = post(path, body, headers);
-            if (answer.status() == 200 || answer.status() == 207) {
+            if (answer.status() == 200
+                    || (answer.status() == 504 && answer.json().has("results"))) {
                 each(answer, ids);
                 return;
             }
@@ -161,10 +162,8 @@ final class RestProducer extends Client {
                     acknowledged(answer, ids);
                     return;
                 }
-                if (answer.status() != 207) {
-                    // if only some partitions failed, all are retried, which does no harm here
-                    refuseUnlessRetriable(answer);
-                }
+                // if only some partitions failed, all are retried, which does no harm here
+                refuseUnlessRetriable(answer);
                 last = answer.text();
             } catch (UncheckedIOException e) {
                 last = String.valueOf(e.getMessage());

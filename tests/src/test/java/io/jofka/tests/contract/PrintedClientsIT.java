@@ -102,7 +102,8 @@ class PrintedClientsIT {
 
         String failed = "{\"problem\":" + problem(503, "NOT_LEADER_OR_FOLLOWER", true) + "}";
         String results = String.join(",", Collections.nCopies(100, failed));
-        SteppedProxy.respond(proxy.next(), 207, "{\"failed\":100,\"results\":[" + results + "]}");
+        SteppedProxy.respond(
+                proxy.next(), 504, "{\"code\":\"OUTCOME_UNKNOWN\",\"retriable\":true,\"results\":[" + results + "]}");
         serveUntilSuccess();
         SteppedProxy.respond(proxy.next(), 502, "<h1>Bad Gateway</h1>");
         SteppedProxy.respond(proxy.next(), 502, "{\"message\":\"Bad Gateway\"}");
@@ -134,9 +135,6 @@ class PrintedClientsIT {
 
         start(output(), "producer.py", "other", "large.txt", "job");
         assertEndsWith("The job job was started with {'topic': 'large");
-        start(output(), "producer.py", "large", "large.txt", "job");
-        SteppedProxy.respond(serveUntil("/whoami"), 200, "{\"name\":\"bob\",\"mechanism\":\"Basic\"}");
-        assertEndsWith("'user': 'bob'");
 
         start(output(), "producer.py", "large", "large.txt", "job");
         HttpExchange produce = serveUntil("/records");

@@ -12,6 +12,7 @@ import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,10 @@ class DeadLettersIT {
         assertThat(cli.run("topic copy shared-dlt mails").err(), containsString("--any-origin"));
         assertThat(target.column("offset"), contains("0"));
         cli.run("topic copy shared-dlt mails --any-origin").ok();
+        assertThat(target.column("offset"), contains("0", "1"));
+        assertThat(cli.run("topic copy shared-dlt mails").err(), containsString("--again"));
+        assertThat(target.column("offset"), contains("0", "1"));
+        cli.run("topic copy shared-dlt mails --again").ok();
         assertThat(target.column("offset"), contains("0", "1", "2"));
 
         String foreign = "{'target':'mails','records':[{'partition':0,'offset':1}]}";
@@ -77,7 +82,43 @@ class DeadLettersIT {
                         .path("otherOrigins")
                         .asInt(),
                 is(1));
-        assertThat(target.send("POST", copy, foreign).json().path("copied").asInt(), is(1));
+        assertThat(target.send("POST", copy, foreign).json().path("sentBefore").asInt(), is(1));
+        assertThat(
+                target.send("POST", copy + "?again=true", foreign)
+                        .json()
+                        .path("copied")
+                        .asInt(),
+                is(1));
+    }
+
+    @Test
+    void eachLetterIsSentOnceAlsoByRetriesAndConcurrentCopies() {
+        TypedTopic target = TypedTopic.create(node.api(), "bookings", 1, "");
+        TypedTopic dead = TypedTopic.create(node.api(), "bookings-dlt", 1, "");
+        String letter = letter("bookings", 9_999, "02");
+        String body = "{'target':'bookings'}";
+        dead.produce(letter, letter).orFail();
+        String first = dead.with("Idempotency-Key", "monday")
+                .post("/records/copy", body)
+                .text();
+        assertThat(
+                dead.with("Idempotency-Key", "monday")
+                        .post("/records/copy", body)
+                        .text(),
+                is(first));
+
+        dead.produce(letter).orFail();
+        IntStream.range(0, 4)
+                .parallel()
+                .forEach(i -> dead.with("Idempotency-Key", "friday-" + i).post("/records/copy", body));
+        assertThat(target.column("offset"), contains("0", "1", "2"));
+
+        dead.produce("{'value':'no letter'}").orFail();
+        JsonNode page = dead.post("/records/copy", body).json();
+        assertThat(page.path("sentBefore").asInt(), is(3));
+        JsonNode last = dead.post("/records/copy?cursor=" + page.path("cursor").asText(), body)
+                .json();
+        assertThat(last.path("copied") + " " + last.path("atEnd"), is("1 true"));
     }
 
     @Test

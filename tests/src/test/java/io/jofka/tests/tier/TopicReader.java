@@ -164,8 +164,11 @@ final class TopicReader {
                     .map(receipt -> Map.of("receipt", receipt))
                     .toList();
             if (!acks.isEmpty()) {
-                api.post("/queues/" + group + "/acknowledge", json(Map.of("acks", acks)))
-                        .orFail();
+                Rest.Answer result = api.post("/queues/" + group + "/acknowledge", json(Map.of("acks", acks)));
+                // a job whose lock was lost comes again
+                if (result.status() != 409) {
+                    result.orFail();
+                }
             }
         });
     }

@@ -56,7 +56,7 @@ final class DemoProducer {
             run.failed.add(count);
             throw e;
         }
-        if (!response.isSuccess()) {
+        if (!response.body().containsKey("results")) {
             run.failed.add(count);
             run.recordFailure(response.problem());
             return;

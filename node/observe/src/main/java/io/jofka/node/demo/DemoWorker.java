@@ -48,7 +48,7 @@ record DemoWorker(DemoRun run) {
 
     private JsonObject post(String operation, String body) throws IOException, InterruptedException {
         DemoClient.Response response = run.client.call("POST", path(run.plan) + operation, body, TIMEOUT_MS);
-        if (!response.isSuccess()) {
+        if (!response.isSuccess() && !response.code().equals("LOCK_LOST")) {
             throw new IOException(response.problem());
         }
         return response.body();

@@ -100,7 +100,8 @@ public final class Records implements NodeFeature {
                         log.fetch(),
                         log.offsets(),
                         search));
-        CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
+        CopyRoute copy = new CopyRoute(
+                platform.data(), platform.images(), platform.metadata().tables(), log, search, targets, produce);
         LoadRoute load = new LoadRoute(platform.data(), platform.images(), produce, directory);
         SaveRoute save = new SaveRoute(platform.data(), platform.images(), log, search);
         extensions

@@ -204,7 +204,7 @@ class IdempotencyKeyTest {
     void aRequestThatFailedInPartIsCompletedByItsRepeat() {
         server.log.fail(server.partition("t", 3), Fault.NOT_ENOUGH_REPLICAS, "1 of 2 in sync.");
         String body = "{\"records\":[{\"value\":1,\"partition\":1},{\"value\":2,\"partition\":3}]}";
-        assertThat(post(server, "k5", body).statusCode(), is(207));
+        assertThat(post(server, "k5", body).statusCode(), is(504));
         server.log.heal(server.partition("t", 3));
         HttpResponse<String> again = post(server, "k5", body);
         assertThat(again.statusCode(), is(200));
@@ -273,17 +273,43 @@ class IdempotencyKeyTest {
     }
 
     private KeyedRequest begin(DataServer at, String principal, String key) {
-        return at.idempotency.begin(
-                new IdempotencyKey(principal, key), new byte[32], 4, System.currentTimeMillis(), "");
+        return begin(at, principal, key, 0);
+    }
+
+    private KeyedRequest begin(DataServer at, String principal, String key, int request) {
+        byte[] digest = new byte[32];
+        digest[0] = (byte) request;
+        return at.idempotency.begin(new IdempotencyKey(principal, key), digest, 4, System.currentTimeMillis(), "");
     }
 
     @Test
-    void aKeyBelongsToItsPrincipalUnlessAnEarlierVersionHasStoredIt() {
+    void anotherPrincipalCompletesTheSameRequestWithItsProducer() {
+        KeyedRequest.Ticket first = ((KeyedRequest.Fresh) begin(server, "User:ann", "k")).ticket();
+        KeyedRequest.Ticket second = ((KeyedRequest.Resumed) begin(server, "User:bob", "k")).ticket();
+        assertThat(second.entry().producerId(), is(first.entry().producerId()));
+        server.idempotency.finish(second, List.of());
+        assertThat(begin(server, "User:ann", "k"), instanceOf(KeyedRequest.Replay.class));
+    }
+
+    @Test
+    void aRetryIsRecognizedThoughTheTopicWouldRejectItsRecordsByThen() {
+        String first = post(server, "aged", BODY).body();
+        server.images.topic("t", 4, Map.of("cleanup.policy", "compact"));
+        assertThat(post(server, "aged", BODY).body(), is(first));
+        assertThat(post(server, "new", BODY).statusCode(), is(422));
+    }
+
+    @Test
+    void aKeyBelongsToItsPrincipalUnlessTheRequestIsTheSameOrAnEarlierVersionHasStoredIt() {
         for (String owner : List.of("User:ann", "")) {
             server.idempotency.finish(((KeyedRequest.Fresh) begin(server, owner, "of-" + owner)).ticket(), List.of());
         }
         assertThat(begin(server, "User:ann", "of-User:ann"), instanceOf(KeyedRequest.Replay.class));
-        assertThat(begin(server, "User:bob", "of-User:ann"), instanceOf(KeyedRequest.Fresh.class));
+        assertThat(begin(server, "User:bob", "of-User:ann"), instanceOf(KeyedRequest.Replay.class));
+        assertThat(begin(server, "User:bob", "of-User:ann", 1), instanceOf(KeyedRequest.Fresh.class));
+        assertThat(begin(server, "User:ann", "of-User:ann"), instanceOf(KeyedRequest.Replay.class));
+        assertThat(((KeyedRequest.Rejected) begin(server, "User:ann", "of-User:ann", 2)).fault(), is(Fault.KEY_REUSED));
+        assertThat(((KeyedRequest.Rejected) begin(server, "User:bob", "of-", 1)).fault(), is(Fault.KEY_REUSED));
         assertThat(begin(server, "User:bob", "of-"), instanceOf(KeyedRequest.Replay.class));
     }
 

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +43,7 @@ class JsonProduceTest {
         assertThat(all.body(), containsString("\"code\":\"OUTCOME_UNKNOWN\""));
         server.log.heal(server.partition("half", 0));
         HttpResponse<String> one = server.post("/topics/half/records", both);
-        assertThat(one.statusCode(), is(207));
+        assertThat(one.statusCode(), is(504));
         assertThat(one.body(), containsString("\"code\":\"OUTCOME_UNKNOWN\""));
     }
 
@@ -120,7 +121,7 @@ class JsonProduceTest {
         HttpResponse<String> response = server.post(
                 "/topics/mixed/records",
                 "{\"records\":[{\"value\":1,\"partition\":0,\"timestampMs\":1},{\"value\":2,\"partition\":1}]}");
-        assertThat(response.statusCode(), is(207));
+        assertThat(response.statusCode(), is(504));
         assertThat(
                 response.body(),
                 allOf(
@@ -128,6 +129,25 @@ class JsonProduceTest {
                         containsString("{\"partition\":1,\"problem\":{"),
                         containsString("\"code\":\"NOT_ENOUGH_REPLICAS\""),
                         containsString("\"failed\":1}")));
+    }
+
+    @Test
+    void aRecordThatItsLeaderWouldRejectStopsTheWholeRequest() {
+        server.images.topic(
+                "ruled", 2, Map.of("cleanup.policy", "compact", "message.timestamp.before.max.ms", "60000"));
+        long ahead = server.clock.wallMs() + 7_200_000;
+        for (String members :
+                List.of("", ",\"key\":\"b\",\"timestampMs\":1", ",\"key\":\"b\",\"timestampMs\":" + ahead)) {
+            for (String query : List.of("", "?acks=0", "?dryRun=true")) {
+                HttpResponse<String> response = server.post(
+                        "/topics/ruled/records" + query,
+                        "{\"records\":[{\"key\":\"a\",\"value\":1,\"partition\":0},{\"value\":2,\"partition\":1"
+                                + members + "}]}");
+                assertThat(response.statusCode(), is(422));
+                assertThat(response.body(), containsString("\"pointer\":\"/records/1\""));
+            }
+        }
+        assertThat(server.get("/topics/ruled/records").body(), containsString("\"records\":[]"));
     }
 
     @Test

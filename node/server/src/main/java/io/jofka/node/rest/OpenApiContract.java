@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ public final class OpenApiContract {
      * An operation. {@code path} is a template with {@code {name}} segments; media types are as declared.
      *
      * @param query the schemas of its query parameters by name, in the order of the document
+     * @param headers the names of its header parameters, in lower case
      */
     public record Operation(
             String method,
@@ -42,7 +44,8 @@ public final class OpenApiContract {
             List<String> consumes,
             List<String> produces,
             OperationRight right,
-            Map<String, QuerySchema> query) {}
+            Map<String, QuerySchema> query,
+            Set<String> headers) {}
 
     /**
      * The values that a query parameter accepts.
@@ -136,14 +139,15 @@ public final class OpenApiContract {
         map(document, "paths").forEach((path, item) -> {
             for (String method : METHODS) {
                 if (item instanceof Map<?, ?> members && members.get(method) instanceof Map<?, ?> operation) {
-                    found.add(operation((String) path, method, operation, query(document, members, operation)));
+                    found.add(operation((String) path, method, operation, document, members));
                 }
             }
         });
         return found;
     }
 
-    private static Operation operation(String path, String method, Map<?, ?> node, Map<String, QuerySchema> query) {
+    private static Operation operation(
+            String path, String method, Map<?, ?> node, Map<?, ?> document, Map<?, ?> pathItem) {
         TreeSet<String> produces = new TreeSet<>();
         map(node, "responses").values().forEach(response -> {
             if (response instanceof Map<?, ?> members) {
@@ -158,15 +162,23 @@ public final class OpenApiContract {
                 mediaTypes(map(node, "requestBody")),
                 List.copyOf(produces),
                 OperationRight.parse(String.valueOf(node.get("x-right"))),
-                query);
+                query(document, pathItem, node),
+                parameters(document, pathItem, node, "header")
+                        .map(parameter -> String.valueOf(parameter.get("name")).toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static Stream<Map<?, ?>> parameters(
+            Map<?, ?> document, Map<?, ?> pathItem, Map<?, ?> operation, String location) {
+        return Stream.of(pathItem, operation)
+                .flatMap(node -> list(node, "parameters").stream())
+                .<Map<?, ?>>map(parameter -> resolve(document, (Map<?, ?>) parameter))
+                .filter(parameter -> location.equals(parameter.get("in")));
     }
 
     private static Map<String, QuerySchema> query(Map<?, ?> document, Map<?, ?> pathItem, Map<?, ?> operation) {
         Map<String, QuerySchema> query = new LinkedHashMap<>();
-        Stream.of(pathItem, operation)
-                .flatMap(node -> list(node, "parameters").stream())
-                .map(parameter -> resolve(document, (Map<?, ?>) parameter))
-                .filter(parameter -> "query".equals(parameter.get("in")))
+        parameters(document, pathItem, operation, "query")
                 .forEach(parameter -> query.put(
                         String.valueOf(parameter.get("name")),
                         querySchema(

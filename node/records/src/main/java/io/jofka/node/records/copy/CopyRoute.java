@@ -3,6 +3,7 @@ package io.jofka.node.records.copy;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.CopySpec;
 import io.jofka.api.model.PartitionRecord;
 import io.jofka.node.access.AclOperation;
@@ -11,7 +12,9 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.produce.IdempotentProduce;
 import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.records.produce.TopicTarget;
 import io.jofka.node.records.produce.TopicTargets;
@@ -25,6 +28,7 @@ import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.body.BodyFields;
@@ -33,8 +37,10 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -42,6 +48,7 @@ import java.util.stream.Stream;
 public record CopyRoute(
         DataContext context,
         MetadataImages images,
+        TableAdmin tables,
         PartitionServices log,
         Searches searches,
         TopicTargets targets,
@@ -82,30 +89,50 @@ public record CopyRoute(
         int maxBytes = Math.min(MAX_PAGE_BYTES, target.maxMessageBytes() / 2);
         boolean takesAnyOrigin = params.flag("anyOrigin").orElse(spec.records() != null)
                 || source.id().equals(target.topic().id());
+        CopyPage.Options options = new CopyPage.Options(
+                keepsPartitions, takesAnyOrigin, params.flag("again").orElse(false));
+        SentLetters sent =
+                new SentLetters(images, tables, log.offsets(), target.topic().id(), keyHash(request));
         AdmissionLimit reads = context.admission().reads(0);
         reads.acquire(1);
-        try (CopyPage page = new CopyPage(
-                context.admission().expansion(),
-                maxBytes,
-                source.name(),
-                target.topic(),
-                keepsPartitions,
-                takesAnyOrigin)) {
+        try (CopyPage page =
+                new CopyPage(context.admission().expansion(), maxBytes, source.name(), target.topic(), options, sent)) {
             Continuation continuation = spec.records() == null
                     ? search(request, params, source, page, maxBytes)
                     : select(params, source, BodyFields.list("records", spec.records(), MAX_SELECTED), page);
-            produce.produceCopies(request, response, target, page.records(), dryRun);
-            JsonOut out =
-                    new JsonOut(512).ascii("{\"copied\":").number(page.records().size());
-            out.ascii(",\"cursor\":").string(continuation.cursor()).ascii(",\"atEnd\":" + continuation.atEnd() + ",");
-            continuation.progress().write(out);
-            out.ascii(",\"missedOffsets\":").number(continuation.missedOffsets());
-            out.ascii(",\"heldBackOffsets\":").number(continuation.heldBackOffsets());
-            out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
-            context.responses().json(response, out.raw('}'));
+            boolean isOnce = page.hasLetters() && !options.sendsAgain();
+            boolean isRecorded = page.hasLetters() && sent.hasRoomFor(page.records());
+            if (isOnce && !isRecorded) {
+                throw new ProblemException(Problem.of(
+                                Fault.POLICY_VIOLATION, "The cluster cannot remember more sent dead letters.")
+                        .advise("Delete old ones from their topics, or send these without the check.", "again=true"));
+            }
+            produce.produceCopies(request, response, target, page.records(), isOnce, dryRun);
+            if (isRecorded && !dryRun) {
+                sent.add(page.records());
+            }
+            send(response, page, continuation);
         } finally {
             reads.release(1);
         }
+    }
+
+    private static long keyHash(ServerRequest request) {
+        return request.headers().contains(IdempotentProduce.KEY)
+                ? UUID.nameUUIDFromBytes(IdempotentProduce.key(request).getBytes(StandardCharsets.UTF_8))
+                        .getLeastSignificantBits()
+                : 0;
+    }
+
+    private void send(ServerResponse response, CopyPage page, Continuation continuation) {
+        JsonOut out = new JsonOut(512).ascii("{\"copied\":").number(page.copied());
+        out.ascii(",\"cursor\":").string(continuation.cursor()).ascii(",\"atEnd\":" + continuation.atEnd() + ",");
+        continuation.progress().write(out);
+        out.ascii(",\"missedOffsets\":").number(continuation.missedOffsets());
+        out.ascii(",\"heldBackOffsets\":").number(continuation.heldBackOffsets());
+        out.ascii(",\"otherOrigins\":").number(page.otherOrigins());
+        out.ascii(",\"sentBefore\":").number(page.sentBefore());
+        context.responses().json(response, out.raw('}'));
     }
 
     private Continuation search(

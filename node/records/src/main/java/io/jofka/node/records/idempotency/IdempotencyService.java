@@ -155,14 +155,18 @@ public final class IdempotencyService {
                         memory));
     }
 
-    /** The first request with this key, without starting one. Throws a problem if the keys cannot be read. */
-    public Optional<KeyEntry> find(IdempotencyKey key) {
+    /**
+     * The first request with this key, without starting one. Throws a problem if the keys cannot be read.
+     *
+     * @param digest with which another principal's request counts too; empty if it is not known
+     */
+    public Optional<KeyEntry> find(IdempotencyKey key, byte[] digest) {
         TopicImage found = images.current().topic(IdempotencyConfig.TOPIC).orElse(null);
         try {
             return found == null
                     ? Optional.empty()
                     : keyShard(shardOf(key, found), found)
-                            .lookUp(key)
+                            .lookUp(key, digest)
                             .filter(entry -> clock.wallMs() - entry.timeMs() <= config.expiryMs());
         } catch (Unavailable e) {
             throw new ProblemException(e.fault, String.valueOf(e.getMessage()));
@@ -176,7 +180,7 @@ public final class IdempotencyService {
      * The key under which a request to these topics is stored. Each restore copies the saved keys under its number, and its topics use only those
      * from then on, so no key confirms a record that the backup lacks. Throws a problem while a topic is being restored, or if only some have the records.
      */
-    public IdempotencyKey restoreScopedKey(IdempotencyKey key, List<TopicImage> topics) {
+    public IdempotencyKey restoreScopedKey(IdempotencyKey key, byte[] digest, List<TopicImage> topics) {
         ClusterImage image = images.current();
         for (TopicImage one : topics) {
             if (image.table(TierTables.RESTORING).rows().containsKey(one.id().toString())) {
@@ -192,7 +196,7 @@ public final class IdempotencyService {
         }
         // the main one is read last, since it is written first
         Map<IdempotencyKey, KeyEntry> found = new HashMap<>();
-        keys.forEach(one -> find(one).ifPresent(entry -> found.put(one, entry)));
+        keys.forEach(one -> find(one, digest).ifPresent(entry -> found.put(one, entry)));
         if (found.isEmpty() || (found.containsKey(main) && !found.get(main).isRestored())) {
             return main;
         }

@@ -94,7 +94,7 @@ public record KeyEntry(
         return producerId < 0;
     }
 
-    boolean hasDigest(byte[] other) {
+    public boolean hasDigest(byte[] other) {
         return Arrays.equals(digest, other);
     }
 

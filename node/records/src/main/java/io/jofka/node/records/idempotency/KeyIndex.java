@@ -4,12 +4,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Finds the offsets of a key's records in one shard, with 8 bytes for each record: 48 bits of the key's hash and 16 of
  * the offset. The records themselves stay on disk. They are indexed in blocks, which expire as a whole. Not thread-safe.
  */
 final class KeyIndex {
+    /** The bits of a hash by which records are found. */
+    static final long TEXT_MASK = 0xffff_ffff_0000_0000L;
+
     private static final int BLOCK_OFFSETS = 1 << 14;
     private static final long OFFSET_MASK = 0xffff;
     /** A block covers at most this share of the expiry time. */
@@ -64,21 +68,25 @@ final class KeyIndex {
         }
     }
 
-    /** The offsets of the records with this hash, and rarely of others. */
-    List<Long> offsets(long hash) {
-        long prefix = hash & ~OFFSET_MASK;
+    /** The offsets of the records that may count for a request, in their order. */
+    List<Long> offsets(IdempotencyKey key, byte[] digest) {
+        long prefix = key.hash(digest) & TEXT_MASK;
+        LongPredicate mayBeShared = key.mayBeSharedWith(digest);
         List<Long> found = new ArrayList<>(2);
         for (Block block : blocks) {
             boolean sorted = block != blocks.getLast();
             int from = sorted ? Arrays.binarySearch(block.entries, prefix) : 0;
             for (int i = from < 0 ? -from - 1 : from; i < block.size; i++) {
-                if ((block.entries[i] & ~OFFSET_MASK) == prefix) {
-                    found.add(block.baseOffset + (block.entries[i] & OFFSET_MASK));
+                if ((block.entries[i] & TEXT_MASK) == prefix) {
+                    if (mayBeShared.test(block.entries[i])) {
+                        found.add(block.baseOffset + (block.entries[i] & OFFSET_MASK));
+                    }
                 } else if (sorted) {
                     break;
                 }
             }
         }
+        found.sort(null);
         return found;
     }
 

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,10 +113,10 @@ final class KeyShard {
             }
             index.expire(nowMs);
             charge((long) IdempotencyConfig.KEY_BYTES * index.keys());
-            Optional<KeyEntry> stored = find(key);
+            Optional<KeyEntry> stored = find(key, digest);
             if (stored.isPresent() && !stored.get().done()) {
                 catchUp();
-                stored = find(key);
+                stored = find(key, digest);
             }
             synchronized (machine) {
                 return machine.decide(key, digest, stored, nowMs, index.keys() >= maxKeys || memory.available() < 0);
@@ -138,19 +137,19 @@ final class KeyShard {
                 throw new Unavailable("the high watermark has not reached the request's record yet");
             }
             // the usual case needs no further read: the start is the only record of its key
-            return offsets(key).equals(List.of(offset))
+            return index.offsets(key, own.digest()).equals(List.of(offset))
                     ? new Decision.Start()
-                    : IdempotencyMachine.confirm(own, find(key));
+                    : IdempotencyMachine.confirm(own, find(key, own.digest()));
         } finally {
             lock.unlock();
         }
     }
 
-    Optional<KeyEntry> lookUp(IdempotencyKey key) throws Unavailable, InterruptedException {
+    Optional<KeyEntry> lookUp(IdempotencyKey key, byte[] digest) throws Unavailable, InterruptedException {
         lock();
         try {
             load();
-            return find(key);
+            return find(key, digest);
         } finally {
             lock.unlock();
         }
@@ -182,7 +181,7 @@ final class KeyShard {
             if (record.offset() >= nextOffset) {
                 Stored.of(record).ifPresent(one -> {
                     index.add(
-                            one.key().hash(),
+                            one.key().hash(one.entry().digest()),
                             one.offset(),
                             one.entry().timeMs(),
                             !one.entry().done());
@@ -196,18 +195,11 @@ final class KeyShard {
         }
     }
 
-    private List<Long> offsets(IdempotencyKey key) {
-        return Stream.of(key, key.withoutPrincipal())
-                .flatMap(one -> index.offsets(one.hash()).stream())
-                .sorted()
-                .toList();
-    }
-
-    private Optional<KeyEntry> find(IdempotencyKey key) throws Unavailable {
+    private Optional<KeyEntry> find(IdempotencyKey key, byte[] digest) throws Unavailable {
         List<KeyEntry> records = new ArrayList<>();
-        for (long offset : offsets(key)) {
+        for (long offset : index.offsets(key, digest)) {
             read(offset)
-                    .filter(one -> one.key().equals(key) || one.key().equals(key.withoutPrincipal()))
+                    .filter(one -> one.key().text().equals(key.text()) && key.isSharedWith(one.entry(), digest))
                     .ifPresent(one -> records.add(one.entry()));
         }
         return machine.effectiveEntry(records);

@@ -69,7 +69,7 @@ public final class BatchCollector {
 
     /** Adds the record, or reports why it is invalid. */
     public void add(RecordFields record, RecordLocation location, RecordErrors errors) {
-        if (!encoding.apply(record, location, errors)) {
+        if (!encoding.apply(record, location, errors) || !target.rules().check(record, nowMs, location, errors)) {
             return;
         }
         trace.forEach(record::headerIfAbsent);

@@ -27,9 +27,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,19 +68,45 @@ public record IdempotentProduce(
         serve(call, key(call.request()), body, source);
     }
 
+    /** Keys that earlier versions have stored have a digest that covers less, which is recognized too. */
     void serve(ProduceCall call, String key, ByteBuffer body, Consumer<BatchCollector> source) {
+        serve(
+                call,
+                key,
+                digest(call, content(call), body),
+                () -> digest(call, call.request().query().rawValue(), body),
+                source);
+    }
+
+    /** Takes the key from the identity of the records, so that all requests with these records store them once. */
+    void serveByIdentity(ProduceCall call, ByteBuffer identity, Consumer<BatchCollector> source) {
+        byte[] digest = digest(call, "", identity);
+        // the keys of clients have no space
+        serve(call, "copy " + HexFormat.of().formatHex(digest), digest, () -> digest, source);
+    }
+
+    private void serve(
+            ProduceCall call,
+            String key,
+            byte[] digest,
+            Supplier<byte[]> olderDigest,
+            Consumer<BatchCollector> source) {
         check(call);
         TopicTarget target = call.target();
-        IdempotencyKey scoped = idempotency.restoreScopedKey(ofCaller(key), List.of(target.topic()));
+        IdempotencyKey scoped = idempotency.restoreScopedKey(ofCaller(key), digest, List.of(target.topic()));
         long now = clock.wallMs();
-
         // Read the records before storing the key: a rejected request must leave no trace.
-        BatchCollector records = call.encoding().readKeyed(idempotency, scoped, () -> {
-            BatchCollector read = records(call, key, target.partitions(), now);
+        BatchCollector records = read(call, () -> idempotency.find(scoped, digest), digest, reading -> {
+            BatchCollector read = records(reading, key, target.partitions(), now);
             source.accept(read);
             return read;
         });
-        switch (begin(call, body, scoped, now)) {
+        String schemas = call.encoding().choices();
+        KeyedRequest begun = idempotency.begin(scoped, digest, target.partitions(), now, schemas);
+        if (begun instanceof KeyedRequest.Rejected rejected && rejected.fault() == Fault.KEY_REUSED) {
+            begun = idempotency.begin(scoped, olderDigest.get(), target.partitions(), now, schemas);
+        }
+        switch (begun) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket, false);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
@@ -96,11 +125,32 @@ public record IdempotentProduce(
         }
     }
 
-    /** Keys that earlier versions have stored have a digest that covers less, which is recognized too. */
-    private KeyedRequest begin(ProduceCall call, ByteBuffer body, IdempotencyKey key, long nowMs) {
+    /** A retry need not keep the rules of the topic, since its timestamps have aged and the rules may have changed. */
+    private static BatchCollector read(
+            ProduceCall call,
+            Supplier<Optional<KeyEntry>> firstRequest,
+            byte[] digest,
+            Function<ProduceCall, BatchCollector> read) {
+        try {
+            return call.encoding().readKeyed(firstRequest, () -> read.apply(call));
+        } catch (ProblemException invalid) {
+            Fault fault = invalid.problem().fault();
+            if ((fault != Fault.INVALID_TIMESTAMP && fault != Fault.INVALID_RECORD)
+                    || firstRequest
+                            .get()
+                            .filter(first -> first.hasDigest(digest))
+                            .isEmpty()) {
+                throw invalid;
+            }
+            return read.apply(call.withTarget(call.target().withoutRules()));
+        }
+    }
+
+    /** The parameters and headers that a retry must repeat. */
+    private static String content(ProduceCall call) {
         String query = call.request().query().rawValue();
         boolean isRaw = call.request().path().rawPath().endsWith("/records/raw");
-        String content = "\n" + isRaw + "\n"
+        return "\n" + isRaw + "\n"
                 + Stream.of(query.split("&", -1))
                         .filter(part -> !part.startsWith("timeoutMs=") && !part.startsWith("acks="))
                         .collect(Collectors.joining("&"))
@@ -111,12 +161,6 @@ public record IdempotentProduce(
                         .map(header -> "\n" + header.headerName().lowerCase() + header.allValues())
                         .sorted()
                         .collect(Collectors.joining());
-        int partitions = call.target().partitions();
-        String schemas = call.encoding().choices();
-        KeyedRequest begun = idempotency.begin(key, digest(call, content, body), partitions, nowMs, schemas);
-        return begun instanceof KeyedRequest.Rejected rejected && rejected.fault() == Fault.KEY_REUSED
-                ? idempotency.begin(key, digest(call, query, body), partitions, nowMs, schemas)
-                : begun;
     }
 
     /** The key of a request that has one, or a problem if it is invalid. */
@@ -154,7 +198,8 @@ public record IdempotentProduce(
     private static BatchCollector rebuildBatches(
             ProduceCall call, String key, Consumer<BatchCollector> source, KeyEntry entry) {
         call.encoding().reuseSchemasOf(entry);
-        BatchCollector records = records(call, key, entry.partitions(), entry.timeMs());
+        BatchCollector records =
+                records(call.withTarget(call.target().withoutRules()), key, entry.partitions(), entry.timeMs());
         source.accept(records);
         return records;
     }

@@ -2,7 +2,6 @@ package io.jofka.node.records.produce;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
-import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -36,7 +35,6 @@ final class LineProducer {
     private final RecordErrors errors = new RecordErrors();
     private final StreamMemory memory;
     private @Nullable LineBatch inFlight;
-    private TopicSettings settings;
     private ProduceCall call;
     private LineBatch open;
     private long line;
@@ -45,7 +43,6 @@ final class LineProducer {
     LineProducer(
             ProduceCall call, StreamProduce shared, StreamFormat format, LineResults results, StreamMemory memory) {
         this.memory = memory;
-        this.settings = shared.topics().settings(call.target());
         this.call = call;
         this.limits = shared.context().limits();
         this.clock = shared.context().clock();
@@ -63,7 +60,6 @@ final class LineProducer {
         if (index != metadataIndex) {
             metadataIndex = index;
             call = call.withTarget(topics.refresh(call.target()));
-            settings = topics.settings(call.target());
         }
         PartitionChooser placement = PartitionChooser.byKey(
                 call.target().partitions(), sticky.of(call.target().topic()));
@@ -164,7 +160,6 @@ final class LineProducer {
                 return;
             }
             if (errors.isEmpty()) {
-                fields.checkTopicRules(settings, clock);
                 open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
             if (errors.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.jofka.node.records.produce;
 
 import io.helidon.http.Status;
-import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
@@ -15,14 +14,14 @@ import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Responds with the result of each record, in the order of the request. Thread-safe. */
 public record ProduceResults(ResponseSender responses) {
     private static final int RESULT_BYTES = 64;
+    private static final int MAX_POINTERS = 50;
 
-    /**
-     * Responds with 200, 202 for {@code acks=0}, 207 if some partitions failed, or the problem itself if all failed.
-     */
+    /** Responds with 200, or 202 for {@code acks=0}. If a record has failed, the response is a problem. */
     void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes) {
         send(call, records, outcomes, "");
     }
@@ -34,19 +33,36 @@ public record ProduceResults(ResponseSender responses) {
             throw new ProblemException(requestProblem(records, outcomes));
         }
         JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
-        Status status = Status.OK_200;
-        if (call.options().acks() == Acks.NONE) {
-            writeAccepted(out, records);
-            status = Status.ACCEPTED_202;
-        } else {
-            results(out, call.request(), records, outcomes, failed);
-            if (!cursor.isEmpty()) {
-                out.ascii(",\"cursor\":").string(cursor);
-            }
-            out.raw('}');
-            status = failed > 0 ? Status.MULTI_STATUS_207 : status;
+        boolean isAcknowledged = call.options().acks() != Acks.NONE;
+        results(out, call, records, outcomes, failed);
+        if (!cursor.isEmpty()) {
+            out.ascii(",\"cursor\":").string(cursor);
         }
-        responses.json(call.response(), status, out);
+        out.raw('}');
+        if (failed > 0) {
+            responses.reject(call.request(), call.response(), partlyStored(records, outcomes, failed), out);
+        } else {
+            responses.json(call.response(), isAcknowledged ? Status.OK_200 : Status.ACCEPTED_202, out);
+        }
+    }
+
+    /** Any other fault would promise that nothing was stored. */
+    private static Problem partlyStored(BatchCollector records, List<ProduceOutcome> outcomes, int failed) {
+        List<Problem.Pointer> pointers = IntStream.range(0, records.size())
+                .filter(slot -> !(outcomes.get(records.batchOf(slot)) instanceof Appended))
+                .limit(MAX_POINTERS)
+                .mapToObj(slot -> {
+                    Problem cause = recordProblem(outcomes.get(records.batchOf(slot)), records.indexOf(slot));
+                    return new Problem.Pointer("/records/" + slot, cause.fault().name(), cause.detail());
+                })
+                .toList();
+        return Problem.of(
+                        Fault.OUTCOME_UNKNOWN,
+                        "Only " + (records.size() - failed) + " of " + records.size()
+                                + " records are known to be stored; the results say which. A retry stores them again unless both"
+                                + " requests have the same Idempotency-Key. "
+                                + pointers.getFirst().detail())
+                .errors(pointers);
     }
 
     /** Throws a problem if no record is stored. */
@@ -85,19 +101,10 @@ public record ProduceResults(ResponseSender responses) {
         return failed;
     }
 
-    private static void writeAccepted(JsonOut out, BatchCollector records) {
-        out.ascii("{\"results\":[");
-        for (int slot = 0; slot < records.size(); slot++) {
-            out.ascii(slot == 0 ? "{\"partition\":" : ",{\"partition\":")
-                    .number(records.batches().get(records.batchOf(slot)).partition())
-                    .raw('}');
-        }
-        out.ascii("],\"failed\":0}");
-    }
-
     private void results(
-            JsonOut out, ServerRequest request, BatchCollector records, List<ProduceOutcome> outcomes, int failed) {
-        boolean duplicate = failed < records.size();
+            JsonOut out, ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes, int failed) {
+        boolean isAcknowledged = call.options().acks() != Acks.NONE;
+        boolean duplicate = failed == 0 && isAcknowledged;
         out.ascii("{\"results\":[");
         for (int slot = 0; slot < records.size(); slot++) {
             if (slot > 0) {
@@ -106,14 +113,16 @@ public record ProduceResults(ResponseSender responses) {
             int batch = records.batchOf(slot);
             int partition = records.batches().get(batch).partition();
             ProduceOutcome outcome = outcomes.get(batch);
-            if (outcome instanceof Appended appended) {
+            if (outcome instanceof Appended && !isAcknowledged) {
+                out.ascii("{\"partition\":").number(partition).raw('}');
+            } else if (outcome instanceof Appended appended) {
                 duplicate &= appended.duplicate();
                 out.raw('{');
                 writeStoredMembers(out, partition, appended, records.indexOf(slot), records.timeOf(slot));
                 out.raw('}');
             } else {
                 out.ascii("{\"partition\":").number(partition).ascii(",\"problem\":");
-                responses.writeItemProblem(request, out, recordProblem(outcome, records.indexOf(slot)));
+                responses.writeItemProblem(call.request(), out, recordProblem(outcome, records.indexOf(slot)));
                 out.raw('}');
             }
         }

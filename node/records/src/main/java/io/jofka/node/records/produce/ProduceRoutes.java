@@ -192,12 +192,17 @@ public final class ProduceRoutes {
         requests.admit(() -> batches.serve(call));
     }
 
-    /** Appends stored records again, or throws a problem. Unlike the other methods, it leaves the response to the caller. */
+    /**
+     * Appends stored records again, or throws a problem. Unlike the other methods, it leaves the response to the caller.
+     *
+     * @param once whether any other request with the same copies counts as a retry, whatever its key
+     */
     public void produceCopies(
             ServerRequest request,
             ServerResponse response,
             TopicTarget target,
             List<CopiedRecord> copies,
+            boolean once,
             boolean dryRun) {
         ProduceCall call = ProduceCall.of(context, request, response, target, -1, Parameters.NONE, true);
         if (TransactionalProduce.isTransactional(call)) {
@@ -209,7 +214,10 @@ public final class ProduceRoutes {
         }
         Consumer<BatchCollector> source = records -> copies.forEach(one -> one.addTo(records, limits.maxJsonDepth()));
         try (RequestEncoding encoding = call.encoding()) {
-            if (hasKey && !dryRun && !copies.isEmpty()) {
+            if (once && !dryRun && !copies.isEmpty()) {
+                idempotentCopies.serveByIdentity(call, CopiedRecord.identity(copies), source);
+                return;
+            } else if (hasKey && !dryRun && !copies.isEmpty()) {
                 idempotentCopies.serve(call, CopiedRecord.identity(copies), source);
                 return;
             }

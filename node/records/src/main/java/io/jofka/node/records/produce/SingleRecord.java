@@ -29,7 +29,7 @@ public final class SingleRecord {
                             errors);
             errors.rejectIfAny();
             BatchCollector records =
-                    new BatchCollector(target, 0, (_, _) -> 0, true, 0, List.of(), encoding.of(target));
+                    new BatchCollector(target.withoutRules(), 0, (_, _) -> 0, true, 0, List.of(), encoding.of(target));
             records.add(record, RecordLocation.DOCUMENT, errors);
             errors.rejectIfAny();
             return records.batches().getFirst().build();

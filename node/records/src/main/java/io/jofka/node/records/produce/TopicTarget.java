@@ -20,7 +20,13 @@ public record TopicTarget(
         int maxMessageBytes,
         Compression codec,
         long retentionMs,
-        Predicate<String> isHeld) {
+        Predicate<String> isHeld,
+        TopicRules rules) {
+    /** For records that were checked when they were first given. */
+    TopicTarget withoutRules() {
+        return new TopicTarget(topic, partitions, maxMessageBytes, codec, retentionMs, isHeld, TopicRules.NONE);
+    }
+
     /** Responds with 404 if the topic does not have this partition. */
     public void requirePartition(int partition) {
         if (partition < 0 || partition >= partitions) {

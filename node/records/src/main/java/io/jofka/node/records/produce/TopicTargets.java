@@ -13,6 +13,7 @@ import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +35,13 @@ public final class TopicTargets {
     private final Predicate<String> isHeld;
     private volatile Defaults defaults;
 
-    private record Defaults(long index, int maxBytes, Compression codec, long retentionMs) {}
+    /** @param rules by the configuration of a topic */
+    private record Defaults(
+            long index,
+            int maxBytes,
+            Compression codec,
+            long retentionMs,
+            Map<Map<String, String>, TopicRules> rules) {}
 
     public TopicTargets(MetadataImages images, EffectiveConfigs configs, Predicate<String> isHeld) {
         this.isHeld = isHeld;
@@ -82,7 +89,8 @@ public final class TopicTargets {
                 maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
                 compression == null ? otherwise.codec() : codec(compression),
                 topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(configs, image, topic.configs()),
-                isHeld);
+                isHeld,
+                otherwise.rules().computeIfAbsent(topic.configs(), own -> TopicRules.of(configs.settings(image, own))));
     }
 
     private Defaults resolve(ClusterImage image) {
@@ -90,7 +98,8 @@ public final class TopicTargets {
                 image.index(),
                 bytes(configs.topicValue(image, Map.of(), MAX_BYTES)),
                 codec(configs.topicValue(image, Map.of(), COMPRESSION)),
-                retentionMs(configs, image, Map.of()));
+                retentionMs(configs, image, Map.of()),
+                new ConcurrentHashMap<>());
     }
 
     /** The age at which records are deleted; {@link Long#MAX_VALUE} if there is none. */

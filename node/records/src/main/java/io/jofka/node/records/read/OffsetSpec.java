@@ -91,10 +91,17 @@ public sealed interface OffsetSpec {
         };
     }
 
-    /** Parses a parameter that is a time as text, or in milliseconds since 1970. */
+    /** Parses a parameter that is a time as text, or in milliseconds since 1970. A number before {@link #FIRST_TIME_MS} is rejected. */
     static long time(String parameter, String text, long nowMs) {
         OptionalLong number = NumberParser.parseLong(text);
         if (number.isPresent() && number.getAsLong() >= 0) {
+            // as a start, 0 means the same in every unit
+            if (number.getAsLong() < FIRST_TIME_MS && (number.getAsLong() > 0 || parameter.equals("to"))) {
+                throw ProblemException.parameter(
+                        parameter,
+                        "In milliseconds, " + text + " is a time before 1973. Multiply seconds by 1000, or write the"
+                                + " time as 2026-01-01T00:00:00Z.");
+            }
             return number.getAsLong();
         }
         // In a query, a + that was not percent-encoded, as in a UTC offset, is decoded as a space.

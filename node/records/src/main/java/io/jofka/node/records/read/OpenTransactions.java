@@ -30,6 +30,11 @@ public record OpenTransactions(Clock clock, FetchService log, OffsetService offs
                 hidden.add(new Position(topic.name(), partition, now.highWatermark() - 1));
             }
         }
+        awaitVisible(hidden);
+    }
+
+    /** Waits until no transaction hides the records at these positions. Throws a problem if one stays open. */
+    public void awaitVisible(List<Position> hidden) {
         long deadlineNanos = clock.nanos() + WAIT_NANOS;
         hidden.forEach(last -> awaitVisible(last, deadlineNanos));
     }

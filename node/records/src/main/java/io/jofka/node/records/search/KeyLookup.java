@@ -26,28 +26,26 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest committed record of a key. It tries groups of partitions until one has the key: where Kafka's Java client,
- * REST and librdkafka put it, and the rest. Within a group, the newest timestamp wins.
+ * Finds the newest committed record of a key. A key moves when partitions are added or its producer changes, so it compares all
+ * partitions, and the newest timestamp wins. Each is scanned only back to the time of the best match so far.
  *
- * <p>Each group takes two passes. The second covers what was appended during the first, because compaction may meanwhile have
+ * <p>It takes two passes. The second covers what was appended during the first, because compaction may meanwhile have
  * removed the record that the first pass would have found. Serves one request; not thread-safe.
  */
 final class KeyLookup {
     private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_KEY = 4_096;
-    /** How far the first group reads a partition that the second group reads in full. */
-    private static final int RECENT_OFFSETS = 1_000_000;
-
     private final SearchContext node;
     private final TopicImage topic;
     private final WindowScanner scanner;
-    private final List<List<Integer>> groups;
-    /** Tells whether a cursor belongs to this key and these groups. */
+    private final StoredKey key;
+    private final List<Integer> partitions;
+    private final boolean awaitsHidden;
+    /** Tells whether a cursor belongs to this key and these partitions. */
     private final long fingerprint;
 
     /** Reported only after the scan, since a record from before the topic was typed may have the key. */
@@ -55,17 +53,19 @@ final class KeyLookup {
 
     private final long deadlineNanos;
     private int pass;
-    /** Empty before a group's first pass. The bounds are where the partitions ended at its start. */
+    /** Empty before the first pass. The bounds are where the partitions ended at its start. */
     private List<Position> positions = List.of();
 
     KeyLookup(SearchContext node, SearchBudget budget, TopicImage topic, Parameters params) {
         this.node = node;
         this.topic = topic;
-        StoredKey key = key(node.data(), topic, params);
+        this.key = key(node.data(), topic, params);
         this.scanner = new WindowScanner(node, budget, key, Isolation.READ_COMMITTED, TimeRange.ALL);
         this.mismatch = params.has("key") ? key.mismatch(node.data(), topic.name()) : Optional.empty();
-        this.groups = groups(key, topic.partitions().size(), params);
-        this.fingerprint = crc((Arrays.deepToString(key.encodings) + groups).getBytes(StandardCharsets.UTF_8));
+        this.partitions = partitions(topic.partitions().size(), params);
+        this.awaitsHidden = !params.has("isolation");
+        String _ = params.choice("isolation", "readCommitted", "readCommitted");
+        this.fingerprint = crc((Arrays.deepToString(key.encodings) + partitions).getBytes(StandardCharsets.UTF_8));
         this.deadlineNanos = node.data().clock().nanos()
                 + TimeUnit.MILLISECONDS.toNanos(params.integer("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
         params.text("cursor").ifPresent(this::resume);
@@ -87,22 +87,10 @@ final class KeyLookup {
         }
     }
 
-    private static List<List<Integer>> groups(StoredKey key, int partitions, Parameters params) {
-        List<Integer> all = IntStream.range(0, partitions).boxed().toList();
-        if (!params.text("partition").orElse("all").equals("all")) {
-            return List.of(List.of(params.integer("partition", 0, partitions - 1, 0)));
-        } else if (params.has("partition") || key.hasEquivalentEncodings()) {
-            return List.of(all);
-        }
-        List<Integer> hashed = Stream.of(key.encodings)
-                .flatMap(bytes -> Stream.of(Partitioner.forKey(bytes, partitions), (int) (crc(bytes) % partitions)))
-                .distinct()
-                .toList();
-        // Reading all of librdkafka's partition at once would double the time for an old key without a schema.
-        return List.of(
-                hashed,
-                key.encodings.length == 1 ? hashed.subList(1, hashed.size()) : List.of(),
-                all.stream().filter(partition -> !hashed.contains(partition)).toList());
+    private static List<Integer> partitions(int count, Parameters params) {
+        return params.text("partition").orElse("all").equals("all")
+                ? IntStream.range(0, count).boxed().toList()
+                : List.of(params.integer("partition", 0, count - 1, 0));
     }
 
     private static long crc(byte[] bytes) {
@@ -118,30 +106,22 @@ final class KeyLookup {
                         () -> ProblemException.parameter(
                                 "cursor",
                                 "The value is not a cursor for this key, or the topic's partitions or key schemas have changed."));
-        pass = Math.clamp(cursor.numbers().getLast(), 0, 2 * groups.size() - 1);
+        pass = Math.clamp(cursor.numbers().getLast(), 0, 1);
         positions = cursor.positions();
     }
 
     /** Returns the scan whose match is the record, or throws a problem. */
     BackwardScan find() {
         try {
-            for (; pass < 2 * groups.size(); pass++) {
-                if (positions.isEmpty()) {
-                    List<Position> group = groups.get(pass / 2).stream()
-                            .sorted()
-                            .map(partition -> new Position(topic.name(), new TopicPartition(topic.id(), partition), 0))
-                            .toList();
-                    moveToEnds(group);
-                    group.forEach(position -> position.bound(position.next()));
-                    positions = group;
-                }
+            if (positions.isEmpty()) {
+                positions = start();
+            }
+            for (; pass < 2; pass++) {
                 BackwardScan found = scanPass();
                 if (found != null) {
                     return requireValue(found);
                 } else if (isFirstPass()) {
                     moveToEnds(positions);
-                } else {
-                    positions = List.of();
                 }
             }
         } catch (ProblemException stopped) {
@@ -162,8 +142,26 @@ final class KeyLookup {
                 Fault.UNKNOWN_KEY, "No committed record with this key was found in topic '" + topic.name() + "'.");
     }
 
+    /** Returns the ends of the partitions, once no open transaction hides a record of the key. */
+    private List<Position> start() {
+        List<Position> all = partitions.stream()
+                .map(partition -> new Position(topic.name(), new TopicPartition(topic.id(), partition), 0))
+                .toList();
+        moveToEnds(all);
+        List<Position> blocked = all.stream()
+                .filter(position -> position.next() < position.offsets().highWatermark())
+                .toList();
+        if (awaitsHidden && !blocked.isEmpty()) {
+            new HiddenMatches(node, scanner.budget, () -> key, TimeRange.ALL).await(blocked);
+            scanner.budget.admit();
+            moveToEnds(blocked);
+        }
+        all.forEach(position -> position.bound(position.next()));
+        return all;
+    }
+
     private boolean isFirstPass() {
-        return pass % 2 == 0;
+        return pass == 0;
     }
 
     private void moveToEnds(List<Position> group) {
@@ -177,11 +175,7 @@ final class KeyLookup {
         List<BackwardScan> scans = new ArrayList<>();
         for (Position saved : positions) {
             Position position = new Position(saved.topic(), saved.partition(), saved.next());
-            boolean onlyRecent = pass == 0
-                    && groups.size() > 1
-                    && groups.get(1).contains(saved.partition().partition());
-            long oldest = onlyRecent ? Math.max(0, saved.bound() - RECENT_OFFSETS) : 0;
-            position.bound(isFirstPass() ? oldest : saved.bound());
+            position.bound(isFirstPass() ? 0 : saved.bound());
             scans.add(new BackwardScan(scanner, position, Long.MAX_VALUE));
         }
         try {
@@ -229,16 +223,34 @@ final class KeyLookup {
         }
     }
 
-    /** With equal timestamps, the partition of the newer key schema wins. */
     private BackwardScan keepNewer(BackwardScan one, BackwardScan other) {
         boolean keepsOne = Comparator.<BackwardScan>comparingLong(
                                 scan -> scan.match().record().timestampMs())
-                        .thenComparingInt(scan -> -groups.get(pass / 2)
-                                .indexOf(scan.position.partition().partition()))
+                        .thenComparingInt(
+                                scan -> -rank(scan.position.partition().partition()))
                         .compare(one, other)
                 > 0;
         (keepsOne ? other : one).discard();
         return keepsOne ? one : other;
+    }
+
+    /**
+     * Decides between equal timestamps. First come the partitions that the key would get now, by the newest key schema first, and
+     * then those that it got with fewer partitions.
+     */
+    private int rank(int partition) {
+        int rank = 0;
+        for (int count = topic.partitions().size(); count > partition; count--) {
+            for (byte[] bytes : key.encodings) {
+                if (Partitioner.forKey(bytes, count) == partition) {
+                    return rank;
+                } else if (crc(bytes) % count == partition) {
+                    return rank + 1;
+                }
+                rank += 2;
+            }
+        }
+        return Integer.MAX_VALUE;
     }
 
     /** Records that cannot be read may have the key. */

@@ -28,6 +28,10 @@ final class OldestFirst implements ScanOrder {
     private final Isolation isolation;
     private final boolean isStream;
     private final boolean skipsDeleted;
+
+    /** A long poll does not wait for hidden records before it scans, so it is not at the end while there are any. */
+    private final boolean awaitsHidden;
+
     private List<Position> positions;
 
     /** @param nextTurn the positions for the next page */
@@ -45,6 +49,8 @@ final class OldestFirst implements ScanOrder {
         this.isolation = request.options().isolation();
         this.isStream = !request.type().equals(MediaTypes.JSON);
         this.skipsDeleted = skipsDeleted;
+        this.awaitsHidden =
+                !isStream && request.options().waitMs() > 0 && !request.params().has("isolation");
     }
 
     @Override
@@ -159,7 +165,10 @@ final class OldestFirst implements ScanOrder {
 
     @Override
     public boolean isAtEnd(Position position) {
-        return isBounded() ? remaining(position) == 0 : position.rejected() == null && position.isAtEnd(isolation);
+        return isBounded()
+                ? remaining(position) == 0
+                : position.rejected() == null
+                        && position.isAtEnd(awaitsHidden ? Isolation.READ_UNCOMMITTED : isolation);
     }
 
     @Override

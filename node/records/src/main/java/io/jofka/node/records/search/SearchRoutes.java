@@ -46,11 +46,35 @@ public record SearchRoutes(SearchContext node) implements Searches {
         Positions all = start.get();
         boolean newest = isNewest(params);
         if (!newest && !params.has("to")) {
+            if (!follows(request)) {
+                awaitHiddenMatches(request, all.all(), TimeRange.ALL);
+            }
             return Optional.of(unbounded(request, all));
         } else if (newest && !cursor.isEmpty()) {
             throw differsFromCursor("order");
         }
+        awaitHiddenMatches(request, all.all(), timeRange(params));
         return Optional.of(upToNow(request, all, newest));
+    }
+
+    /** Whether a search without bounds is a tail or a long poll, which gets hidden records later. */
+    private static boolean follows(Request request) {
+        return request.type().equals(MediaTypes.SSE)
+                || (request.type().equals(MediaTypes.JSON) && request.options().waitMs() > 0);
+    }
+
+    /** A caller who names an isolation level gets what that level shows now. */
+    private void awaitHiddenMatches(Request request, List<Position> positions, TimeRange times) {
+        if (!request.params().has("isolation")) {
+            try (SearchBudget budget = new SearchBudget(node, request.http())) {
+                new HiddenMatches(node, budget, () -> new Filters(node.data(), request, budget), times)
+                        .await(positions);
+            }
+        }
+    }
+
+    private TimeRange timeRange(Parameters params) {
+        return new TimeRange(fromMs(OffsetSpec.from(params, new OffsetSpec.Earliest(), nowMs())), toMs(params));
     }
 
     @Override
@@ -77,9 +101,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
         node.refreshOffsets(positions);
         positions.forEach(position -> limit(
                 position, Position.end(position.offsets(), request.options().isolation()), newest));
-        TimeRange times =
-                new TimeRange(fromMs(OffsetSpec.from(params, new OffsetSpec.Earliest(), nowMs())), toMs(params));
-        return bounded(request, positions, times, newest);
+        return bounded(request, positions, timeRange(params), newest);
     }
 
     private Search resume(Request request, SearchCursor cursor, boolean newest) {
@@ -144,10 +166,16 @@ public record SearchRoutes(SearchContext node) implements Searches {
         List<Position> positions = List.of(position);
         TimeRange times = TimeRange.ALL;
         if (newest || params.has("to")) {
-            node.refreshOffsets(positions);
             boolean toOffset =
                     NumberParser.parseLong(params.text("to").orElse("")).isPresent();
             long last = toOffset ? params.integer("to", 0, Long.MAX_VALUE, 0) : Long.MAX_VALUE;
+            // Forwards, later pages name an offset instead of the time.
+            times = new TimeRange(newest ? fromMs(from) : Long.MIN_VALUE, toOffset ? Long.MAX_VALUE : toMs(params));
+            long before =
+                    NumberParser.parseLong(params.text("offset").orElse("")).orElse(-1);
+            position.bound(Math.min(last, (newest && before >= 0 ? before : Long.MAX_VALUE) - 1) + 1);
+            awaitHiddenMatches(request, positions, times);
+            node.refreshOffsets(positions);
             long end = Math.min(Position.end(position.offsets(), isolation) - 1, last) + 1;
             if (newest && params.has("offset")) {
                 end = Math.min(
@@ -157,8 +185,8 @@ public record SearchRoutes(SearchContext node) implements Searches {
                                 node.log().offsets()));
             }
             limit(position, end, newest);
-            // Forwards, later pages name an offset instead of the time.
-            times = new TimeRange(newest ? fromMs(from) : Long.MIN_VALUE, toOffset ? Long.MAX_VALUE : toMs(params));
+        } else if (!follows(request)) {
+            awaitHiddenMatches(request, positions, times);
         }
         WindowScanner scanner = scanner(request, times);
         ScanOrder order = newest

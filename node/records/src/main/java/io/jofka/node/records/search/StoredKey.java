@@ -40,11 +40,6 @@ final class StoredKey implements RecordFilter {
         return encodings.length == 1 ? context.schemas().keyMismatch(topic) : Optional.empty();
     }
 
-    /** Whether other bytes than the encodings can match, which may be in any partition. */
-    boolean hasEquivalentEncodings() {
-        return IntStream.of(objectStarts).anyMatch(start -> start >= 0);
-    }
-
     static StoredKey ofBytes(byte[] key) {
         return new StoredKey(key);
     }

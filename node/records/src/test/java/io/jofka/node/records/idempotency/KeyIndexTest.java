@@ -7,6 +7,8 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class KeyIndexTest {
@@ -15,7 +17,22 @@ class KeyIndexTest {
     private final KeyIndex index = new KeyIndex(DAY_MS);
 
     private static long hash(int key) {
-        return new IdempotencyKey("User:ann", "order-" + key).hash();
+        return new IdempotencyKey("User:ann", "order-" + key).hash(new byte[32]);
+    }
+
+    private List<Long> offsets(int key) {
+        return index.offsets(new IdempotencyKey("User:ann", "order-" + key), new byte[32]);
+    }
+
+    @Test
+    void aKeyThatManyPrincipalsUseForOtherRequestsHasFewCandidates() {
+        Random random = new Random(1);
+        for (int user = 0; user < 1_000; user++) {
+            byte[] digest = new byte[32];
+            random.nextBytes(digest);
+            index.add(new IdempotencyKey("User:" + user, "order-1").hash(digest), user, 0, true);
+        }
+        assertThat(offsets(1).size(), lessThan(40));
     }
 
     /** The share of one shard in 10 million keys a day. */
@@ -30,13 +47,13 @@ class KeyIndexTest {
         assertThat(index.keys(), is((long) keys));
         assertThat(index.sizeBytes(), lessThan(17L * keys));
         for (int key = 0; key < keys; key += 997) {
-            assertThat(index.offsets(hash(key)), contains(2L * key, 2L * key + 1));
+            assertThat(offsets(key), contains(2L * key, 2L * key + 1));
         }
-        assertThat(index.offsets(hash(keys - 1)), hasSize(2));
-        assertThat(index.offsets(hash(keys)), empty());
+        assertThat(offsets(keys - 1), hasSize(2));
+        assertThat(offsets(keys), empty());
         index.expire(DAY_MS + DAY_MS / 2);
-        assertThat(index.offsets(hash(keys / 2 - 20_000)), empty());
-        assertThat(index.offsets(hash(keys / 2 + 1)), hasSize(2));
+        assertThat(offsets(keys / 2 - 20_000), empty());
+        assertThat(offsets(keys / 2 + 1), hasSize(2));
     }
 
     @Test
@@ -45,6 +62,6 @@ class KeyIndexTest {
         index.add(hash(2), 1L << 40, DAY_MS / 23, true);
         index.expire(DAY_MS + 1);
         assertThat(index.keys(), is(1L));
-        assertThat(index.offsets(hash(2)), contains(1L << 40));
+        assertThat(offsets(2), contains(1L << 40));
     }
 }

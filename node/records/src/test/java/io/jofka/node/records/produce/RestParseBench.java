@@ -47,7 +47,8 @@ public class RestParseBench {
             1 << 20,
             Compression.NONE,
             Long.MAX_VALUE,
-            _ -> false);
+            _ -> false,
+            TopicRules.NONE);
 
     @Param({"100", "1024"})
     int valueBytes = 100;

@@ -14,6 +14,7 @@ import io.jofka.node.records.DataServer;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -196,13 +197,14 @@ class RandomSearchTest {
                                     && record.path("offset").asLong() <= to)
                     .toList();
             List<JsonNode> expected = range.stream().filter(filter.accepts()).toList();
-            String limits = (isBounded ? "&to=" + to : "") + (newest ? "&order=newest" : "");
+            String limits = (isBounded ? "&to=" + (only < 0 ? millis(to) : Integer.toString(to)) : "")
+                    + (newest ? "&order=newest" : "");
             String path = "/topics/" + topic + (only < 0 ? "" : "/partitions/" + only)
                     + "/records?maxValueBytes=50&isolation=" + isolation + filter.query() + "&maxRecords="
                     + (1 + expected.size() / (1 + random.nextInt(12))) + "&maxBytes=" + (1_000 << random.nextInt(14))
                     + "&timeoutMs=" + (random.nextBoolean() ? 1 : 60_000);
             Searcher.Found found = only < 0
-                    ? client.all(path, limits + "&from=" + from, random.nextBoolean())
+                    ? client.all(path, limits + "&from=" + millis(from), random.nextBoolean())
                     : client.all(path + limits, "", false);
             String what = path + limits + "&from=" + from;
             List<JsonNode> oldestFirst =
@@ -246,6 +248,11 @@ class RandomSearchTest {
                             ? "KEY_DELETED"
                             : Searcher.places(List.of(record)).getFirst())
                     .orElse("UNKNOWN_KEY");
+        }
+
+        /** As a number, so early a time is rejected. */
+        private static String millis(int time) {
+            return Instant.ofEpochMilli(time).toString();
         }
 
         private static long time(JsonNode record) {

@@ -186,7 +186,7 @@ class SearchTest {
                 is(order.equals("to=latest") ? List.of("0@8", "0@9") : List.of("0@8")));
         assertThat(page.at("/lagged/0/toOffset").asInt(), is(8));
         assertThat(page.path("atEnd").asBoolean(), is(true));
-        assertThat(server.get(next + "&to=5").body(), containsString("differs from that of the cursor"));
+        assertThat(server.get(next + "&to=2026-01-01").body(), containsString("differs from that of the cursor"));
     }
 
     @Test
@@ -347,9 +347,9 @@ class SearchTest {
             put(partition, "k" + partition, "v", 1);
             assertThat(client.latest("t", "key=k" + partition), is(partition + "@0"));
         }
-        // The CRC-32 of this text is 0xCBF43926, so librdkafka chooses partition 2. Others need not be read.
+        // The CRC-32 of this text is 0xCBF43926, so librdkafka chooses partition 2.
         put(2, "123456789", "v", 1);
-        server.log.offline(server.partition("t", 3), true);
+        put(3, "123456789", "v", 1);
         assertThat(client.latest("t", "keyBase64=MTIzNDU2Nzg5"), is("2@1"));
     }
 

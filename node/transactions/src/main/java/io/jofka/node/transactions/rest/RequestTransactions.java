@@ -215,6 +215,17 @@ public final class RequestTransactions {
     }
 
     /** Validates the offsets of the request. Must be called before anything is stored. */
+    /** Throws a problem if the caller may not commit the offsets. Their other faults do not concern a repeat of a finished request. */
+    void requireRights(TopicBatches records) {
+        try {
+            var _ = offsets(records);
+        } catch (ProblemException rejected) {
+            if (rejected.problem().fault().status() == Fault.FORBIDDEN.status()) {
+                throw rejected;
+            }
+        }
+    }
+
     private Optional<CommitOffsets> offsets(TopicBatches records) {
         return Optional.ofNullable(records.offsets()).map(offsets::validate);
     }

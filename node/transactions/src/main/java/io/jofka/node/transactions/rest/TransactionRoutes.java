@@ -94,11 +94,14 @@ public final class TransactionRoutes {
         int keyless = Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
         long now = clock.wallMs();
         TopicBatches records = encoding.readKeyed(
-                idempotency, IdempotentProduce.ofCaller(key), () -> reader.read(body, keyless, now, encoding));
+                () -> idempotency.find(IdempotentProduce.ofCaller(key), new byte[0]),
+                () -> reader.read(body, keyless, now, encoding));
         String schemas = encoding.choices();
+        transactions.requireRights(records);
+        byte[] digest = digest(records, body);
         KeyedRequest begun = idempotency.begin(
-                idempotency.restoreScopedKey(IdempotentProduce.ofCaller(key), records.topics()),
-                digest(records, body),
+                idempotency.restoreScopedKey(IdempotentProduce.ofCaller(key), digest, records.topics()),
+                digest,
                 1,
                 now,
                 schemas,

@@ -16,6 +16,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 public final class ResponseSender {
     private static final Header JSON = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.JSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
+    private static final int PROBLEM_BYTES = 512;
 
     private final ProblemWriter problems;
     private final RequestIds requestIds;
@@ -41,6 +42,22 @@ public final class ResponseSender {
             ProblemWriter.close(request, response);
         }
         problems.send(request, response, rejection.problem());
+    }
+
+    /**
+     * Rejects a request of which only a part was carried out.
+     *
+     * @param results an object whose members are added to those of the problem
+     */
+    public void reject(ServerRequest request, ServerResponse response, Problem problem, JsonOut results) {
+        JsonOut out = new JsonOut(results.length() + PROBLEM_BYTES);
+        writeItemProblem(request, out, problem);
+        out.length(out.length() - 1);
+        out.raw(',').raw(results.array(), 1, results.length());
+        response.status(ProblemWriter.status(problem.fault()));
+        response.header(HeaderNames.CONTENT_TYPE, ProblemWriter.MEDIA_TYPE);
+        response.header(NO_STORE);
+        response.send(out.array(), 0, out.length());
     }
 
     /** Writes the problem as an object, for responses that carry a problem per item. */
