@@ -262,7 +262,8 @@ paths:
       description: |
         With JSON, the request contains a batch, and the response is sent when the whole batch is acknowledged. With
         NDJSON, each line is a record, and the stream can have any length. The node returns a result line for each
-        record while it reads, and a summary line at the end.
+        record while it reads, and a summary line at the end. If only a part of a batch is stored, the response is 504
+        `OUTCOME_UNKNOWN`, and the problem has the `results`.
 
         Records without a partition are assigned by key (murmur2, as in Kafka clients). Records without a key go to one
         partition until it has received a batch, and then to another. JSON CloudEvents, a single event in structured
@@ -295,7 +296,6 @@ paths:
           x-other-content:
             application/x-ndjson: {schema: {type: string, format: binary, description: One result per line}, x-item-schema: {$ref: '#/components/schemas/ProduceLine'}}
         '202': {description: "Accepted, but not acknowledged (acks=0)", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
-        '207': {description: "Some records were appended, others were not", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: readTopic
@@ -329,7 +329,7 @@ paths:
         - {$ref: '#/components/parameters/MaxRecords'}
         - {$ref: '#/components/parameters/MaxBytes'}
         - {$ref: '#/components/parameters/WaitMs'}
-        - {$ref: '#/components/parameters/Isolation'}
+        - {$ref: '#/components/parameters/SearchIsolation'}
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
@@ -378,13 +378,14 @@ paths:
       tags: [Records]
       summary: Read the newest committed record of a key
       description: |
-        Scans the partition of the key backwards and, if it finds nothing, the others. Responds with 404 `UNKNOWN_KEY` or,
-        for a tombstone, `KEY_DELETED`. After `timeoutMs`, it responds with 503 `SEARCH_INCOMPLETE`; repeat the request with
-        the `cursor` of that problem.
+        Scans all partitions backwards, and the newest timestamp wins. Responds with 404 `UNKNOWN_KEY` or, for a tombstone,
+        `KEY_DELETED`. After `timeoutMs`, or if an open transaction hides a record of the key for five seconds, it responds
+        with 503 `SEARCH_INCOMPLETE`; repeat the request with the `cursor` of that problem.
       parameters:
         - {name: key, in: query, description: "The key as text, or as JSON if it has a schema", schema: {type: string, maxLength: 4096}}
         - {name: keyBase64, in: query, description: The bytes of the key. Use instead of key, schema: {type: string, maxLength: 8192}}
-        - {name: partition, in: query, description: "The only partition to scan, or all to compare all partitions by timestamp", schema: {type: string, pattern: '^(all|[0-9]{1,10})$'}}
+        - {name: partition, in: query, description: "The only partition to scan, or all, which is the default", schema: {type: string, pattern: '^(all|[0-9]{1,10})$'}}
+        - {name: isolation, in: query, description: "With readCommitted, the lookup ignores all records from the first open transaction of a partition on, and does not wait", schema: {type: string, enum: [readCommitted]}}
         - {name: cursor, in: query, description: Cursor of an incomplete search, schema: {type: string, maxLength: 65536}}
         - {name: timeoutMs, in: query, description: How long to scan, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 15000}}
         - {$ref: '#/components/parameters/Format'}
@@ -411,6 +412,7 @@ paths:
         target rejects a record, nothing of that page is stored, and the problem has its `partition` and `offset`.
 
         Unless `records` names them, it leaves out dead letters whose headers name another topic than the source and the target.
+        It also leaves out dead letters that it has sent to this target before.
 
         Send a new `Idempotency-Key` with each page, so that a retry stores no record twice.
       parameters:
@@ -432,6 +434,7 @@ paths:
         - {$ref: '#/components/parameters/DeadLetterOf'}
         - {$ref: '#/components/parameters/ReaderVersion'}
         - {name: anyOrigin, in: query, description: "Also copy dead letters that came from other topics than the target. By default only if records names them", schema: {type: boolean}}
+        - {name: again, in: query, description: Also copy dead letters that were sent to the target before, schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CopySpec'}}}}
       responses:
         '200':
@@ -487,7 +490,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/DryRun'}
         - {name: maxRecords, in: query, description: "Ends a dry run after so many records, for the preview of a large file", schema: {type: integer, format: int64, minimum: 1}}
-        - {name: part, in: query, description: "For a stream that is sent in parts, of which the records before a fault are stored. With more, the node takes only the whole records at the start of the body", schema: {type: string, enum: [whole, more, last]}}
+        - {name: part, in: query, description: "For a stream that is sent in parts, of which the records before a fault are stored, as the member stored of the problem says. With more, the node takes only the whole records at the start of the body", schema: {type: string, enum: [whole, more, last]}}
         - {name: firstLine, in: query, description: "The number of the first line of a part", schema: {type: integer, format: int64, minimum: 1, maximum: 4611686018427387903}}
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}, x-other-content: {'*/*': {schema: {type: string, format: binary}}}}
       responses:
@@ -495,7 +498,6 @@ paths:
           description: All records were stored, or would be (dry run)
           headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/LoadResult'}}}
-        '207': {description: The records of a part before its fault were stored, content: {application/json: {schema: {$ref: '#/components/schemas/LoadResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: saveFile
@@ -603,7 +605,6 @@ paths:
           headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}
         '202': {description: "Accepted, but not acknowledged (acks=0)", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
-        '207': {description: "Some events of the batch were appended, others were not", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/partitions/{partition}/records:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
@@ -644,7 +645,6 @@ paths:
           x-other-content:
             application/x-ndjson: {schema: {type: string, format: binary, description: One result per line}, x-item-schema: {$ref: '#/components/schemas/ProduceLine'}}
         '202': {description: "Accepted, but not acknowledged (acks=0)", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
-        '207': {description: "Some records were appended, others were not", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: readPartition
@@ -660,7 +660,7 @@ paths:
         - {$ref: '#/components/parameters/MaxRecords'}
         - {$ref: '#/components/parameters/MaxBytes'}
         - {$ref: '#/components/parameters/WaitMs'}
-        - {$ref: '#/components/parameters/Isolation'}
+        - {$ref: '#/components/parameters/SearchIsolation'}
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
@@ -1101,11 +1101,11 @@ paths:
       tags: [Queues]
       summary: Lock and return the next records
       description: |
-        The acknowledgements in the request apply first. A record that is not acknowledged before its lock ends is delivered again.
+        The acknowledgements in the request apply first. If one fails, the response is 409 `LOCK_LOST` with their `results`, and no
+        records are locked. A record that is not acknowledged before its lock ends is delivered again.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveRequest'}}}}
       responses:
         '200': {description: "The records, which may be none", content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveResult'}}}}
-        '207': {description: "The same, but some acknowledgements failed", content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/acknowledge:
     parameters: [{$ref: '#/components/parameters/Queue'}]
@@ -1116,10 +1116,10 @@ paths:
       summary: Accept, release or reject records, or extend their locks
       description: |
         A receipt is valid until its record is delivered again, redriven or reset. The request can be repeated.
+        If an acknowledgement fails, the others still apply, and the response is 409 `LOCK_LOST` with the `results` of all.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeRequest'}}}}
       responses:
         '200': {description: "All acknowledgements applied", content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeResult'}}}}
-        '207': {description: "Some failed with `LOCK_LOST`", content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeResult'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/records:
     parameters: [{$ref: '#/components/parameters/Queue'}]
@@ -3567,6 +3567,7 @@ components:
     MaxRecords: {name: maxRecords, in: query, description: Maximum number of records to return, schema: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 500}}
     MaxBytes: {name: maxBytes, in: query, description: Approximate maximum number of stored bytes to read, schema: {type: integer, format: int32, minimum: 1, maximum: 16777216, default: 4194304}}
     WaitMs: {name: waitMs, in: query, description: How long to wait for records if none are available, schema: {type: integer, format: int32, minimum: 0, maximum: 60000, default: 0}}
+    SearchIsolation: {name: isolation, in: query, description: "Whether to return records of open transactions. Without it, only committed records are returned, and a search fails if an open transaction hides a match for five seconds", schema: {type: string, enum: [readCommitted, readUncommitted]}}
     Isolation: {name: isolation, in: query, description: Whether to return records of open transactions, schema: {type: string, enum: [readCommitted, readUncommitted], default: readCommitted}}
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
@@ -3633,6 +3634,8 @@ components:
         format: {type: string, description: The format in which that file was read}
         columns: {type: array, items: {type: string}, description: The columns that were found in that file}
         stored: {type: integer, format: int64, description: So many records of a file are stored at least}
+        results: {type: array, items: {$ref: '#/components/schemas/RecordResult'}, description: "If only a part of the records or acknowledgements has succeeded, the result of each, in request order"}
+        failed: {type: integer, format: int32, description: The number of those records that have a problem}
         idempotencyKey: {type: string, description: With which a repeated request stores the rest of that file}
       example:
         type: /problems/unknown-topic-or-partition
@@ -4292,6 +4295,7 @@ components:
         missedOffsets: {type: integer, format: int64, description: Offsets whose records were deleted before the copy reached them}
         heldBackOffsets: {type: integer, format: int64, description: "In the first page: offsets that the copy leaves out because they wait for open transactions"}
         otherOrigins: {type: integer, format: int32, description: Dead letters that this request has left out because they came from another topic than the target}
+        sentBefore: {type: integer, format: int32, description: Dead letters that this request has left out because they were sent to the target before}
     LoadResult:
       type: object
       required: [records, format, columns, notes, noteSuggestions]
@@ -4304,7 +4308,6 @@ components:
         preview: {type: array, items: {$ref: '#/components/schemas/LoadSample'}, description: "In a dry run, the first ten records"}
         bytes: {type: integer, format: int64, description: "With part=more, the bytes that the node has taken. Send the others again"}
         lines: {type: integer, format: int64, description: The lines in these bytes}
-        problem: {$ref: '#/components/schemas/Problem'}
       example: {records: 2500, format: csv, columns: [id, total], notes: [], noteSuggestions: []}
     LoadSample:
       type: object

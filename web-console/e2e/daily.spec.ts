@@ -160,6 +160,9 @@ test('repair a dead letter, and replay the others once although a response is lo
   await open(page, `/topics/${shop.deadLetters}/messages?partition=0&from=3&text=failed-1`);
   await button(page, 'Send all to a topic…').click();
   await button(page, 'Count and check').click();
+  await expect(page.getByText('Left out as sent before: 2 dead letters.')).toBeVisible();
+  await page.getByLabel('Include dead letters that were sent before').check();
+  await button(page, 'Count and check').click();
   await expect(page.getByText('Would send 2 records')).toBeVisible();
 });
 
@@ -218,7 +221,6 @@ test('a shared dead-letter topic is replayed by origin, without a record that do
   await createTopic(request, 'payouts');
   await page.reload();
   await button(page, 'Send all to a topic…').click();
-  await expect(page.getByText('A dead letter was last replayed to refunds')).toBeVisible();
   await page.getByLabel('Target topic').fill('payouts');
   await page.route('**/records/copy*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
   await button(page, 'Send').click();

@@ -138,6 +138,7 @@ final class OptionSamples {
             Map.entry("produce --resume", "FilesIT"),
             Map.entry("produce --raw", "EditedRecordsIT"),
             Map.entry("produce --original", "EditedRecordsIT"),
+            Map.entry("topic copy --again", "DeadLettersIT"),
             Map.entry("topic copy --any-origin", "DeadLettersIT"),
             Map.entry("group reset --allow-skip", "EverydayActionsIT"),
             Map.entry("group delete-offsets", "EverydayActionsIT"),

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param noteSuggestions for each note, the parameters that may help, as in {@link Problem#suggestions}
  * @param bytes of a part after which more follows: how many of them the node has taken
  * @param lines the lines in these bytes
- * @param problem of a part: the fault that follows its stored records
  */
 public record LoadResult(
         long records,
@@ -23,5 +22,4 @@ public record LoadResult(
         List<List<String>> noteSuggestions,
         @Nullable List<LoadSample> preview,
         @Nullable Long bytes,
-        @Nullable Long lines,
-        @Nullable Problem problem) {}
+        @Nullable Long lines) {}

@@ -5,7 +5,9 @@ import io.jofka.api.model.LoadResult;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
+import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
+import io.jofka.sdk.json.Json;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,11 +16,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /** Sends the input of one {@code produce} command to the cluster, and turns its answers into notes and errors. */
 final class LoadRequests {
     private static final String ANY_TYPE = "application/octet-stream";
     private static final int BUFFER_BYTES = 1 << 20;
+    private static final Set<Integer> INVALID_INPUT = Set.of(400, 413, 422);
 
     private final Main main;
     private final Nodes nodes;
@@ -101,8 +105,15 @@ final class LoadRequests {
                 : request;
         LoadResult result;
         try {
-            result = nodes.call(options.isIdempotent() || storesNothing ? keyed.asRepeatable() : keyed)
-                    .as(LoadResult.class);
+            HttpResponse response = nodes.call(
+                    options.isIdempotent() || storesNothing ? keyed.asRepeatable() : keyed,
+                    problem -> INVALID_INPUT.contains(problem.status()));
+            if (!response.isOk()) {
+                // of a part, the records before the fault are stored
+                stored += Long.parseLong(Json.rawMembers(response.text()).getOrDefault("stored", "0"));
+                throw new ProblemException(response.problem());
+            }
+            result = response.as(LoadResult.class);
         } catch (JofkaException failed) {
             throw stopped(name, failed, failed.isOutcomeUnknown() && !storesNothing);
         }
@@ -111,9 +122,6 @@ final class LoadRequests {
                     + main.suggestions().sentence(result.noteSuggestions().get(i)));
         }
         stored += storesNothing ? 0 : result.records();
-        if (result.problem() != null) {
-            throw stopped(name, new ProblemException(result.problem()), false);
-        }
         if (request.upload().isEmpty() && stored > 0 && !Terminal.isStdinTerminal()) {
             progress.show(NumberFormat.of(stored, "record"));
         }

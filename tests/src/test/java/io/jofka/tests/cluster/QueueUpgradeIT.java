@@ -55,7 +55,8 @@ class QueueUpgradeIT {
                 return false;
             }
         });
-        return answers.getLast().orFail().json();
+        Rest.Answer last = answers.getLast();
+        return (last.status() == 409 && last.json().has("results") ? last : last.orFail()).json();
     }
 
     private JsonNode post(String path, String body) {

@@ -162,10 +162,17 @@ class QueuesIT {
         List<JsonNode> next = queue.receive(1);
         assertThat(next.getFirst().path("deliveryCount").asInt(), is(2));
         Rest.Answer lost = queue.acknowledge(slow, "");
-        assertThat(lost.status(), is(207));
+        assertThat(lost.status(), is(409));
         assertThat(lost.json().at("/results/0/problem/code").asText(), is("LOCK_LOST"));
         assertThat(
                 "nobody has got the others", lost.json().findValues("problem").size(), is(1));
+        queue.produce(1);
+        String lostAck = "{'receipt':" + slow.getFirst().path("receipt") + "}";
+        assertThat(queue.post("/receive", "{'acks':[" + lostAck + "]}").problem(), is("lock-lost"));
+        assertThat(
+                "it has taken no job",
+                queue.receive(1).getFirst().path("deliveryCount").asInt(),
+                is(1));
         assertThat(queue.acknowledge(next, ",'action':'extend','lockMs':60000").status(), is(200));
         assertThat(queue.acknowledge(next, "").status(), is(200));
         assertThat("repeated", queue.acknowledge(next, "").status(), is(200));

@@ -5,6 +5,7 @@ import io.jofka.node.rest.AccessFilter;
 import io.jofka.node.rest.AuthenticationFilter;
 import io.jofka.node.rest.BrowserGuard;
 import io.jofka.node.rest.CompatibleApi;
+import io.jofka.node.rest.ConditionFilter;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.NodeIdentityFilter;
@@ -77,6 +78,7 @@ public final class RestRoutes {
         SessionCookies cookies = new SessionCookies(platform.images());
         routing.addFilter(new AuthenticationFilter(access, sessions, cookies, problems))
                 .addFilter(new AccessFilter(access, problems))
+                .addFilter(new ConditionFilter(problems))
                 .addFilter(new MetadataIndexFilter(platform.images(), problems, config.metadataWaitMs()));
         new FaultHandlers(problems, requestIds).register(routing);
         Jsonb jsonb = RestApplication.jsonb();

@@ -32,9 +32,10 @@ public final class RestJobWorker {
         List<Map<String, String>> acks = jobs.valueStream()
                 .map(job -> Map.of("receipt", job.path("receipt").asText(), "action", action))
                 .toList();
-        JsonNode results = world.api()
-                .send(Request.post(path + "/acknowledge", Map.of("acks", acks)))
-                .orFail()
+        var response = world.api().send(Request.post(path + "/acknowledge", Map.of("acks", acks)));
+        JsonNode results = (response.status() == 409 && response.problem().equals("lock-lost")
+                        ? response.json()
+                        : response.orFail())
                 .path("results");
         for (int i = 0; i < received.size(); i++) {
             if (action.equals("accept") && !results.path(i).has("problem")) {

@@ -51,7 +51,7 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
 
     /**
      * Returns the results of the request's acknowledgements, once the receiver has records or the wait is over. Throws a
-     * problem if there are records but none can be read.
+     * problem if there are records but none can be read. If an acknowledgement fails, the receiver gets no records.
      */
     public List<AckResult> receive(QueueRef queue, Exchange wanted, Receiver receiver) {
         long startNanos = platform.clock().nanos();
@@ -63,7 +63,8 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
             Reply reply = queues.ask(queue.request().setExchange(request));
             results = results == null ? reply.getResultsList() : results;
             request.clearAcks();
-            boolean isWaiting = receiver.isWaiting(platform.clock().nanos() - startNanos >= LONG_WAIT_NANOS);
+            boolean isWaiting = receiver.isWaiting(platform.clock().nanos() - startNanos >= LONG_WAIT_NANOS)
+                    && results.stream().allMatch(AckResult.APPLIED::equals);
             Round round = new Round(queue, request.getLockId(), receiver, !isWaiting);
             reply.getRangesList().forEach(round::deliver);
             var _ = round.undelivered.send(queues, queue).join();

@@ -1,6 +1,5 @@
 package io.jofka.node.queues.rest;
 
-import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
@@ -95,6 +94,9 @@ public final class WorkerRoutes {
             // their locks could expire while the caller waits for its quota
             context.admission().requests().admit(() -> results.addAll(apply(queue, wanted.getAcksList())));
             wanted.clearAcks();
+            if (rejectIfLost(request, response, results)) {
+                return;
+            }
         }
         wanted.setMaxBytes(QueueAccess.paceRead());
         context.admission().reads(wanted.getWaitMs()).admit(() -> {
@@ -104,8 +106,10 @@ public final class WorkerRoutes {
                 if (!receiver.isPermitted) {
                     throw CallerAccess.current().ended();
                 }
-                response.status(writeResults(request, records.end(context).raw(','), results));
-                records.send(context, response);
+                if (!rejectIfLost(request, response, results)) {
+                    writeResults(request, records.end(context).raw(','), results);
+                    records.send(context, response);
+                }
             }
         });
     }
@@ -169,8 +173,10 @@ public final class WorkerRoutes {
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("queue"));
         List<Ack> acks = AckInput.parse(body.acks, queue, partition -> retentionMs(queue, partition));
         context.admission().requests().admit(() -> {
-            JsonOut out = new JsonOut(64).raw('{');
-            context.responses().json(response, writeResults(request, out, apply(queue, acks)), out);
+            List<AckResult> results = apply(queue, acks);
+            if (!rejectIfLost(request, response, results)) {
+                context.responses().json(response, writeResults(request, new JsonOut(64).raw('{'), results));
+            }
         });
     }
 
@@ -194,19 +200,29 @@ public final class WorkerRoutes {
         return RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), type);
     }
 
-    /** Completes the response and returns its status. */
-    private Status writeResults(ServerRequest request, JsonOut out, List<AckResult> results) {
-        boolean failed = false;
+    /** Responds with a problem, and returns true, unless all acknowledgements were applied. */
+    private boolean rejectIfLost(ServerRequest request, ServerResponse response, List<AckResult> results) {
+        long lost =
+                results.stream().filter(result -> result != AckResult.APPLIED).count();
+        if (lost > 0) {
+            Problem problem = LOCK_LOST.detail("The lock has ended for " + lost + " of " + results.size()
+                    + " acknowledgements; the results say which. Any others were applied.");
+            context.responses()
+                    .reject(request, response, problem, writeResults(request, new JsonOut(64).raw('{'), results));
+        }
+        return lost > 0;
+    }
+
+    /** Completes an object with the member {@code results}. */
+    private JsonOut writeResults(ServerRequest request, JsonOut out, List<AckResult> results) {
         out.ascii("\"results\":[");
         for (int i = 0; i < results.size(); i++) {
             out.ascii(i == 0 ? "{" : ",{");
             if (results.get(i) != AckResult.APPLIED) {
-                failed = true;
                 context.responses().writeItemProblem(request, out.ascii("\"problem\":"), LOCK_LOST);
             }
             out.raw('}');
         }
-        out.ascii("]}");
-        return failed ? Status.MULTI_STATUS_207 : Status.OK_200;
+        return out.ascii("]}");
     }
 }

@@ -1,6 +1,5 @@
 package io.jofka.node.records.files;
 
-import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.controller.MetadataImages;
@@ -15,7 +14,9 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -66,6 +67,11 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
                 }
                 return found;
             });
+            if (fault.isPresent()) {
+                Map<String, Object> members = new HashMap<>(fault.get().extra());
+                members.put("stored", isDryRun ? 0 : load.count());
+                throw new ProblemException(fault.get().extra(members));
+            }
             JsonOut out = load.result(isDryRun);
             if (part.equals("more")) {
                 out.ascii(",\"bytes\":")
@@ -73,10 +79,7 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
                         .ascii(",\"lines\":")
                         .number(file.lines());
             }
-            fault.ifPresent(
-                    problem -> context.responses().writeItemProblem(request, out.ascii(",\"problem\":"), problem));
-            context.responses()
-                    .json(response, fault.isPresent() ? Status.MULTI_STATUS_207 : Status.OK_200, out.raw('}'));
+            context.responses().json(response, out.raw('}'));
         }
     }
 }

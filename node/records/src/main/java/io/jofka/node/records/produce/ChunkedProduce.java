@@ -100,10 +100,10 @@ public final class ChunkedProduce {
     /** Encodes a record, or throws the problem for which the topic would reject it. */
     public void prepare(RecordFields record) {
         RecordErrors errors = new RecordErrors();
-        if (!encoding.apply(record, RecordLocation.DOCUMENT, errors)) {
+        if (!encoding.apply(record, RecordLocation.DOCUMENT, errors)
+                || !target().rules().check(record, node.context().clock().wallMs(), RecordLocation.DOCUMENT, errors)) {
             throw new ProblemException(errors.problem());
         }
-        record.checkTopicRules(settings, node.context().clock());
         int limit = target().maxMessageBytes();
         if (BATCH_HEADER_BYTES + upperBound(record) > limit) {
             BatchBuilder alone = new BatchBuilder(codec, -1);
@@ -173,7 +173,13 @@ public final class ChunkedProduce {
         TopicTarget topic = target();
         // the size of each record is checked, and a chunk fits into a batch
         TopicTarget unlimited = new TopicTarget(
-                topic.topic(), topic.partitions(), Integer.MAX_VALUE, codec, topic.retentionMs(), topic.isHeld());
+                topic.topic(),
+                topic.partitions(),
+                Integer.MAX_VALUE,
+                codec,
+                topic.retentionMs(),
+                topic.isHeld(),
+                TopicRules.NONE);
         ProduceCall encoded = call.withTarget(unlimited).withEncoding(RequestEncoding.none(node.context()));
         Consumer<BatchCollector> source = records -> {
             RecordErrors errors = new RecordErrors();

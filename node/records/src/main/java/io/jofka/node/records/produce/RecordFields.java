@@ -1,10 +1,6 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.fault.Fault;
-import io.jofka.node.common.Clock;
-import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -123,23 +119,6 @@ public final class RecordFields {
     void replaceHeader(String name, ByteBuffer headerValue) {
         if (headers != null) {
             headers.replaceAll(one -> one.name().equals(name) ? new RecordHeader(name, headerValue) : one);
-        }
-    }
-
-    /** Throws the problem for which the leader would reject the whole batch of this record. */
-    void checkTopicRules(TopicSettings settings, Clock clock) {
-        if (settings.compact() && key == null) {
-            throw new ProblemException(Fault.INVALID_RECORD, "Records in a compacted topic must have a key.");
-        }
-        if (timestampMs < 0 || settings.logAppendTime()) {
-            return;
-        }
-        long aheadMs = timestampMs - clock.wallMs();
-        if (aheadMs > settings.timestampAfterMaxMs() || -aheadMs > settings.timestampBeforeMaxMs()) {
-            throw new ProblemException(
-                    Fault.INVALID_TIMESTAMP,
-                    "The timestamp " + timestampMs + " is further from the node's time than message.timestamp."
-                            + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic allows.");
         }
     }
 

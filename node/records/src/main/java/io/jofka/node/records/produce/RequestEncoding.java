@@ -3,8 +3,6 @@ package io.jofka.node.records.produce;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.records.idempotency.IdempotencyKey;
-import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.idempotency.KeyEntry;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
@@ -132,11 +130,11 @@ public final class RequestEncoding implements AutoCloseable {
     }
 
     /** Reads a request that may repeat one from before a change of the schemas. */
-    public <T> T readKeyed(IdempotencyService idempotency, IdempotencyKey key, Supplier<T> read) {
+    public <T> T readKeyed(Supplier<Optional<KeyEntry>> firstRequest, Supplier<T> read) {
         try {
             return read.get();
         } catch (ProblemException invalid) {
-            Optional<KeyEntry> first = hasRejected ? idempotency.find(key) : Optional.empty();
+            Optional<KeyEntry> first = hasRejected ? firstRequest.get() : Optional.empty();
             reuseSchemasOf(first.orElseThrow(() -> invalid));
         }
         try {

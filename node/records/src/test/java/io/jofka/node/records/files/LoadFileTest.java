@@ -401,7 +401,8 @@ class LoadFileTest {
 
         HttpResponse<String> response = topic.post(utf8("b:2\nc\nd:4\n"), "keySeparator=:&part=more&firstLine=2");
 
-        assertThat(response.statusCode(), is(207));
+        assertThat(response.statusCode(), is(422));
+        assertThat(response.body(), containsString("\"stored\":1"));
         assertThat(response.body(), containsString("Line 3: "));
         assertThat(topic.records(), contains("a=1", "b=2"));
     }
