@@ -83,7 +83,11 @@ test('close waits for a long job and extends its lock, and gives back a job that
 });
 
 test.each([
-  ['the node says so', () => rejection(409, 'LOCK_LOST', { results: [{ problem: problem(409, 'LOCK_LOST') }] }), 10_100],
+  [
+    'the node says so',
+    () => rejection(409, 'LOCK_LOST', { results: [{ problem: problem(409, 'LOCK_LOST') }] }),
+    10_100,
+  ],
   ['no node answers until it ends', () => gateway(502), 30_100],
 ])('a job whose lock is lost is aborted and not accepted: %s', async (_, reply, ms) => {
   let job: Job | undefined;

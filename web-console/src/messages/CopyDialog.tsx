@@ -16,7 +16,8 @@ import { schemaFormatsOf, useView } from './view';
 
 type Place = Pick<LogRecord, 'partition' | 'offset'>;
 
-const UNFINISHED = 'Not all records are sent. If you leave now, a new copy repeats those that are, apart from dead letters. Leave anyway?';
+const UNFINISHED =
+  'Not all records are sent. If you leave now, a new copy repeats those that are, apart from dead letters. Leave anyway?';
 
 interface CopyDialogProps {
   search: Search;
