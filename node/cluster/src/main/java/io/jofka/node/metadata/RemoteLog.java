@@ -29,8 +29,8 @@ public record RemoteLog(String directory, long logStart, long remoteEnd, Manifes
      * What a leader must know of a manifest without asking the store.
      *
      * @param firstBytes size of the first object
-     * @param firstMs largest timestamp of the first object
-     * @param newestMs largest timestamp of all objects
+     * @param firstMs when the first object was written
+     * @param newestMs no object has a later timestamp, or was written later
      */
     public record Summary(long logStart, int firstBytes, long firstMs, long newestMs, long maxProducerId) {}
 

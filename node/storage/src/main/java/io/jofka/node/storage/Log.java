@@ -36,8 +36,17 @@ public interface Log extends AutoCloseable {
      *
      * @param batches each buffer holds one or more whole batches between position and limit
      * @param headers one entry for each batch in order, as assigned by the leader
+     * @param ageMs how long ago the leader wrote them, so that a new replica does not start their retention again
      */
-    void append(ByteBuffer[] batches, List<BatchHeader> headers);
+    void append(ByteBuffer[] batches, List<BatchHeader> headers, long ageMs);
+
+    /** Appends new batches. */
+    default void append(ByteBuffer[] batches, List<BatchHeader> headers) {
+        append(batches, headers, 0);
+    }
+
+    /** The wall time of the last write to the segments with these offsets, from which their retention counts. */
+    long writtenMs(long fromOffset, long endOffset);
 
     /** Flushes everything appended before the call and returns the offset below which all records are durable. */
     long flush();
@@ -95,8 +104,7 @@ public interface Log extends AutoCloseable {
     void advanceStart(long offset);
 
     /**
-     * Deletes whole segments that are past retention or below the log start offset, but never the active one. Returns
-     * the bytes freed.
+     * Deletes whole segments that are past retention or below the log start offset. Returns the bytes freed.
      */
     long applyRetention(long nowMs, long highWatermark);
 

@@ -24,6 +24,16 @@ public record LogConfig(
         double minCleanableDirtyRatio,
         long producerExpiryMs,
         Optional<Remote> remote) {
+    /**
+     * The time between the first and the last write to a segment whose content expires. It expires as a whole, so the first records
+     * stay this much longer.
+     *
+     * @param expiryMs negative for never
+     */
+    public static long maxSpanMs(long expiryMs) {
+        return expiryMs < 0 ? Long.MAX_VALUE : expiryMs / 4;
+    }
+
     /** The offsets that are in the object store. Those below them have been deleted; retention keeps those above. */
     public record Remote(long startOffset, long endOffset) {}
 }

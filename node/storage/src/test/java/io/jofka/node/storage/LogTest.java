@@ -76,11 +76,14 @@ class LogTest {
     }
 
     @Test
-    void segmentIsRolledWhenTimestampsAreFarApart() {
-        append(log, 0, 1_000, "a");
-        append(log, 0, 1_000 + 3_600_000, "b");
+    void segmentIsRolledWhenItsWritesAreFarApart() {
+        kit.setWallMs(1_000);
+        append(log, 0, 1, "a");
+        kit.setWallMs(1_000 + 3_600_000);
+        append(log, 0, 9_000_000_000L, "b");
         assertThat(log.segments(), hasSize(1));
-        append(log, 0, 1_001 + 3_600_000, "c");
+        kit.setWallMs(1_001 + 3_600_000);
+        append(log, 0, 1, "c");
         assertThat(log.segments(), hasSize(2));
     }
 

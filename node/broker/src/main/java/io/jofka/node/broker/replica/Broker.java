@@ -131,7 +131,7 @@ public final class Broker {
         handovers.serve();
         IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
         this.metrics = new BrokerMetrics(registry);
-        this.housekeeper = new Housekeeper(this::leaders, followers, context, isolation, metrics);
+        this.housekeeper = new Housekeeper(this::leaders, followers, context, isolation);
         this.produce = new LocalProduceService(
                 partitions,
                 isolation,

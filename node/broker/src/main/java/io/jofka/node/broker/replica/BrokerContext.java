@@ -14,7 +14,6 @@ import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.BackupPins;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.storage.Log;
@@ -24,7 +23,6 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -276,15 +274,6 @@ final class BrokerContext implements LeaderReplica.Context {
         String message = "This node stops leading partition " + partition + ": " + reason + ".";
         LOG.log(Level.INFO, message);
         events.publish("leader.resigned", message, Map.of("partition", partition.toString(), "reason", reason));
-    }
-
-    /** Reports that retention deleted records that had just been written. */
-    void reportEarlyExpiry(UUID topicId) {
-        String topic = images.current().topic(topicId).map(TopicImage::name).orElse(topicId.toString());
-        String message = "Retention deleted new records of topic " + topic
-                + " because their timestamps are older than its retention.ms.";
-        LOG.log(Level.WARNING, message);
-        events.publish("records.expired", message, Map.of("topic", topic));
     }
 
     @Override

@@ -17,7 +17,6 @@ final class BrokerMetrics {
     final LongAdder followerBytes;
     final LongAdder fetches;
     final LongAdder fetchWaits;
-    final LongAdder expiredRecords;
 
     BrokerMetrics(MeterRegistry registry) {
         producedBytes = counter(registry, "jofka.broker.produced.bytes", "Bytes of appended batches");
@@ -33,9 +32,5 @@ final class BrokerMetrics {
                 registry, "jofka.broker.follower.read.bytes", "Bytes read for clients from replicas that follow");
         fetches = counter(registry, "jofka.broker.fetches", "Fetches");
         fetchWaits = counter(registry, "jofka.broker.fetch.waits", "Fetches that waited for data");
-        expiredRecords = counter(
-                registry,
-                "jofka.broker.expired.records",
-                "New records that retention deleted because of old timestamps");
     }
 }

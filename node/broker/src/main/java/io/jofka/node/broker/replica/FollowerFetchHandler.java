@@ -458,6 +458,7 @@ final class FollowerFetchHandler {
                 return 0;
             }
             part.setBatches(UnsafeByteOperations.unsafeWrap(slice.toBuffer()));
+            part.setAgeMs(Math.max(0, clock.wallMs() - leader.log().writtenMs(slice.baseOffset(), slice.nextOffset())));
             return slice.nextOffset() - position.getOffset();
         }
     }

@@ -200,7 +200,7 @@ final class FollowerLog {
     }
 
     /** Appends batches that continue the log, or start it anywhere if it is empty. */
-    synchronized void append(ByteBuffer batches, List<BatchHeader> headers) {
+    synchronized void append(ByteBuffer batches, List<BatchHeader> headers, long ageMs) {
         Log to = opened();
         if (incomplete) {
             restore();
@@ -210,7 +210,7 @@ final class FollowerLog {
             // the leader's log starts in the middle of this batch, and this log is empty
             to.truncateTo(headers.getFirst().baseOffset());
         }
-        to.append(new ByteBuffer[] {batches}, headers);
+        to.append(new ByteBuffer[] {batches}, headers, ageMs);
         EndingTransactions ended = ending;
         incomplete = true;
         opener.replay(to, producers, end, headers, ended::add);

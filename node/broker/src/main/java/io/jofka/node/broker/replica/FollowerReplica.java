@@ -273,9 +273,10 @@ final class FollowerReplica {
     /**
      * Appends the leader's batches. Returns whether anything was appended.
      *
+     * @param ageMs how long ago the leader wrote them
      * @throws BadBatch if the bytes are not whole batches that continue this log; nothing is appended then
      */
-    synchronized boolean append(Position asked, ByteBuffer batches, long leaderHighWatermark, long leaderStart) {
+    synchronized boolean append(Position asked, ByteBuffer batches, long ageMs, long leaderHighWatermark, long leaderStart) {
         Log now = logIfCurrent(asked);
         if (now == null) {
             return false;
@@ -290,7 +291,7 @@ final class FollowerReplica {
         boolean empty = now.logStartOffset() == now.logEndOffset();
         List<BatchHeader> headers = FetchedBatches.headers(batches, asked, empty);
         if (!headers.isEmpty()) {
-            stored.append(batches, headers);
+            stored.append(batches, headers, ageMs);
             markActive();
         }
         now.integrity().advanceHighWatermark(leaderHighWatermark);

@@ -42,7 +42,6 @@ final class Housekeeper implements AutoCloseable {
     private final BrokerContext context;
     private final IsolationCheck isolation;
     private final BrokerConfig config;
-    private final EarlyExpiryMonitor earlyExpiry;
     private final PeriodicThread deadlines = new PeriodicThread("jofka-deadlines", this::checkDeadlines);
     private final List<ScheduledExecutorService> threads = new ArrayList<>();
 
@@ -55,14 +54,12 @@ final class Housekeeper implements AutoCloseable {
             Supplier<List<LeaderReplica>> partitions,
             FollowerReplicas followers,
             BrokerContext context,
-            IsolationCheck isolation,
-            BrokerMetrics metrics) {
+            IsolationCheck isolation) {
         this.isolation = isolation;
         this.partitions = partitions;
         this.followers = followers;
         this.context = context;
         this.config = context.config();
-        this.earlyExpiry = new EarlyExpiryMonitor(context, config.retentionMs(), metrics.expiredRecords);
     }
 
     void limitCompaction(ToLongBiFunction<TopicPartition, Long> limit) {
@@ -122,10 +119,6 @@ final class Housekeeper implements AutoCloseable {
         }
     }
 
-    EarlyExpiryMonitor earlyExpiry() {
-        return earlyExpiry;
-    }
-
     private boolean isEnding() {
         return ending.getCount() == 0;
     }
@@ -140,13 +133,12 @@ final class Housekeeper implements AutoCloseable {
     void retention() {
         long nowMs = context.clock().wallMs();
         localRetention();
-        earlyExpiry.beginPass();
         for (LeaderReplica leader : partitions.get()) {
             if (isEnding()) {
                 return;
             }
             if (leader.remote().isEmpty()) {
-                maintain(leader, (log, highWatermark) -> earlyExpiry.apply(leader, log, nowMs, highWatermark));
+                maintain(leader, (log, highWatermark) -> log.applyRetention(nowMs, context.retentionBound(leader.partition(), log, highWatermark)));
             }
             leader.expireProducers(nowMs, context.producerExpiryMs());
         }

@@ -42,7 +42,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     private final LogStore store;
     private final MetadataImages images;
     private final EffectiveConfigs configs;
-    private final long producerExpiryMs;
+    private final BrokerConfig config;
     private final LeaderReplicas leaders;
     private final FollowerReplicas followers;
     private final EventSink events;
@@ -60,7 +60,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         this.store = store;
         this.images = controller.images();
         this.configs = controller.configs();
-        this.producerExpiryMs = config.producerExpiryMs();
+        this.config = config;
         this.leaders = leaders;
         this.followers = followers;
         this.events = node.events();
@@ -155,8 +155,9 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     private PartitionSettings settings(ClusterImage current, Map<String, String> topicConfigs) {
         return PartitionSettings.of(
                 configs.settings(current, topicConfigs),
-                configs.nodeNumber(current, OtherBrokerKeys.PRODUCER_EXPIRY, producerExpiryMs),
-                coordinatorsFlush(current));
+                configs.nodeNumber(current, OtherBrokerKeys.PRODUCER_EXPIRY, config.producerExpiryMs()),
+                coordinatorsFlush(current),
+                config.retentionMs());
     }
 
     /** A copy has no retention of its own: its start follows that of its source. */

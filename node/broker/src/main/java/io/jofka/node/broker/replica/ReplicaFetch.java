@@ -244,6 +244,7 @@ final class ReplicaFetch {
                 boolean appended = replica.append(
                         one.position(),
                         ByteStrings.buffer(part.getBatches()),
+                        part.getAgeMs(),
                         part.getHighWatermark(),
                         part.getLogStart());
                 replica.leaderEndsAt(one.position(), part.getLogEnd());

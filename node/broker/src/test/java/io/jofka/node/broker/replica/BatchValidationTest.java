@@ -40,7 +40,7 @@ class BatchValidationTest {
         return validation.validate(
                 batches,
                 new ProduceOptions(Acks.ALL, 1_000, false),
-                PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true),
+                PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true, 100),
                 NOW,
                 null);
     }
@@ -142,10 +142,10 @@ class BatchValidationTest {
     @Test
     void trustedBatchesObeyTheTopicsRulesToo() {
         PartitionSettings compacted =
-                PartitionSettings.of(TopicSettings.of(Map.of("cleanup.policy", "compact")), 86_400_000L, true);
+                PartitionSettings.of(TopicSettings.of(Map.of("cleanup.policy", "compact")), 86_400_000L, true, 100);
         ByteBuffer noKey = Batches.keyed(NOW, "a", null);
         assertThat(validation.validate(noKey, TRUSTED, compacted, NOW, null) instanceof Validated.Bad, is(true));
-        PartitionSettings plain = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true);
+        PartitionSettings plain = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true, 100);
         assertThat(
                 validation.validate(Batches.of(NOW + 2 * HOUR, "a"), TRUSTED, plain, NOW, null)
                         instanceof Validated.Bad,
@@ -241,7 +241,7 @@ class BatchValidationTest {
                 validation.validate(
                                 ByteBuffer.allocate(0),
                                 TRUSTED,
-                                PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true),
+                                PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true, 100),
                                 NOW,
                                 null)
                         instanceof Validated.Bad,

@@ -35,7 +35,7 @@ final class FollowerFetchHandlerTest {
     private static final int FOLLOWER = 2;
     private static final int LARGE = 40_000;
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();

@@ -41,12 +41,12 @@ final class FollowerForceTest {
     }
 
     private FollowerReplica follow(Map<String, String> configs) {
-        followers.follow(P, LED_BY_2, PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true));
+        followers.follow(P, LED_BY_2, PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true, 100));
         return Objects.requireNonNull(followers.get(P));
     }
 
     private static void append(FollowerReplica replica, String... values) {
-        replica.append(replica.position().orElseThrow(), Batches.of(1, values), 0, 0);
+        replica.append(replica.position().orElseThrow(), Batches.of(1, values), 0, 0, 0);
     }
 
     private static Log log(FollowerReplica replica) {
@@ -94,10 +94,10 @@ final class FollowerForceTest {
     @Test
     void markerIsForcedEvenWhereThePageCacheIsEnough() {
         FollowerReplica replica = follow(Map.of("durability", "replicated"));
-        replica.append(replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0);
+        replica.append(replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0, 0);
         assertThat(ReplicaFetch.with(2, followers).startFlushes(store).isPresent(), is(false));
         ControlRecord commit = new ControlRecord(ControlRecord.Outcome.COMMIT, 0);
-        replica.append(replica.position().orElseThrow(), commit.toBatch(1, 0, 7, (short) 0, 1), 0, 0);
+        replica.append(replica.position().orElseThrow(), commit.toBatch(1, 0, 7, (short) 0, 1), 0, 0, 0);
         ReplicaFetch.with(2, followers).startFlushes(store).orElseThrow().join();
         assertThat(log(replica).flushedOffset(), is(2L));
     }

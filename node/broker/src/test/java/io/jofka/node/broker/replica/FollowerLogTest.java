@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 final class FollowerLogTest {
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final List<Throwable> bugs = new ArrayList<>();
@@ -53,7 +53,7 @@ final class FollowerLogTest {
 
     private void append(ByteBuffer batch) {
         BatchFields.setBaseOffset(batch, 0, log().logEndOffset());
-        follower.append(batch, List.of(BatchHeader.read(batch, 0)));
+        follower.append(batch, List.of(BatchHeader.read(batch, 0)), 0);
     }
 
     /** A new leader must hide the records of a transaction whose marker it got while its disk was full. */

@@ -32,7 +32,7 @@ final class FollowerReplicasTest {
     private static final PartitionImage LED_BY_2 =
             new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2);
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();
@@ -95,7 +95,7 @@ final class FollowerReplicasTest {
         followers.follow(P, LED_BY_2, SETTINGS);
         opening.forEach(Runnable::run);
         FollowerReplica replica = java.util.Objects.requireNonNull(followers.get(P));
-        replica.append(replica.position().orElseThrow(), Batches.of(1_000, "a", "b"), 2, 0);
+        replica.append(replica.position().orElseThrow(), Batches.of(1_000, "a", "b"), 0, 2, 0);
         List<FetchService.FetchOutcome> outcomes = Stream.of(0, 3)
                 .map(offset -> ReplicaReads.readLocalReplica(
                         new FetchService.FetchPosition(P, offset, 1_000), replica, 1_000, true))
@@ -114,7 +114,7 @@ final class FollowerReplicasTest {
         opening.forEach(Runnable::run);
         FollowerReplica replica = java.util.Objects.requireNonNull(followers.get(P));
         assertThat(replica.followerLog().producers(), empty());
-        replica.append(replica.position().orElseThrow(), Batches.producer(77, 3, 0, 1_000, "a", "b"), 0, 0);
+        replica.append(replica.position().orElseThrow(), Batches.producer(77, 3, 0, 1_000, "a", "b"), 0, 0, 0);
         assertThat(
                 replica.followerLog().producers().stream()
                         .map(one -> one.producerId() + " " + one.epoch() + " " + one.lastSequence())

@@ -56,8 +56,13 @@ record ForgetfulLog(Log log) implements Log {
     }
 
     @Override
-    public void append(ByteBuffer[] batches, List<BatchHeader> headers) {
-        log.append(batches, headers);
+    public void append(ByteBuffer[] batches, List<BatchHeader> headers, long ageMs) {
+        log.append(batches, headers, ageMs);
+    }
+
+    @Override
+    public long writtenMs(long fromOffset, long endOffset) {
+        return log.writtenMs(fromOffset, endOffset);
     }
 
     @Override

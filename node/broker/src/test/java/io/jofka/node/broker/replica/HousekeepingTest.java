@@ -35,6 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compaction of several partitions in a broker. */
@@ -77,50 +78,10 @@ class HousekeepingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void whoWritesRecordsThatAreTooOldToKeepIsTold(boolean tooOld) {
-        try (BrokerKit kit = new BrokerKit(disk, images)) {
-            TopicPartition partition =
-                    new TopicPartition(images.create("imported", 1, Map.of("retention.ms", "86400000")), 0);
-            kit.broker.opened().join();
-            kit.broker.housekeeper().retention();
-            BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
-            long timestampMs = tooOld ? kit.now() / 1_000 : kit.now();
-            batch.append(timestampMs, Batches.bytes("k"), Batches.bytes("v"), List.of());
-            kit.produce(partition, batch.build(0, -1));
-            kit.broker.housekeeper().retention();
-
-            assertThat(kit.broker.leaders().getFirst().log().logStartOffset(), is(tooOld ? 1L : 0L));
-            assertThat(kit.events.contains("records.expired"), is(tooOld));
-            assertThat(
-                    kit.registry
-                            .get("jofka.broker.expired.records")
-                            .functionCounter()
-                            .count(),
-                    is(tooOld ? 1.0 : 0.0));
-        }
-    }
-
-    /** A pass that comes before the record is committed must keep it. */
-    @Test
-    void whoWritesOldRecordsIsToldEvenIfAPassCameBeforeTheCommit() {
-        try (BrokerKit kit = new BrokerKit(disk, images)) {
-            TopicPartition partition =
-                    new TopicPartition(images.create("imported", 1, Map.of("retention.ms", "86400000")), 0);
-            kit.broker.opened().join();
-            kit.broker.housekeeper().retention();
-            BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
-            batch.append(kit.now() / 1_000, Batches.bytes("k"), Batches.bytes("v"), List.of());
-            kit.produce(partition, batch.build(0, -1));
-            LeaderReplica leader = kit.broker.leaders().getFirst();
-            EarlyExpiryMonitor monitor = kit.broker.housekeeper().earlyExpiry();
-            monitor.beginPass();
-            monitor.apply(leader, leader.log(), kit.now(), 0);
-            assertThat(leader.log().logStartOffset(), is(0L));
-            kit.broker.housekeeper().retention();
-            assertThat(leader.log().logStartOffset(), is(1L));
-            assertThat(kit.events.contains("records.expired"), is(true));
-        }
+    @CsvSource({"-1, 604800000", "604800000, 151200000", "3000, 30000"})
+    void aSegmentSpansAQuarterOfTheRetentionButAtLeastItsInterval(String retentionMs, long segmentMs) {
+        TopicSettings topic = TopicSettings.of(Map.of("retention.ms", retentionMs));
+        assertThat(PartitionSettings.of(topic, 86_400_000L, true, 30_000).log().segmentMs(), is(segmentMs));
     }
 
     /** Its own records were replaced by others, so only an empty batch tells of it, or nothing at all. */
@@ -188,9 +149,9 @@ class HousekeepingTest {
                 followers.follow(
                         partition,
                         new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2),
-                        PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true));
+                        PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true, 100));
                 FollowerReplica replica = Objects.requireNonNull(followers.get(partition));
-                replica.append(replica.position().orElseThrow(), Batches.of(1, "a", "b"), 0, 0);
+                replica.append(replica.position().orElseThrow(), Batches.of(1, "a", "b"), 0, 0, 0);
                 replicas.add(replica);
             }
             // no caller may do that, so whoever goes on with the log meets an internal fault
@@ -199,8 +160,7 @@ class HousekeepingTest {
                             List::of,
                             followers,
                             TestFollowers.context(store, kit.wall, bugs),
-                            new IsolationCheck(1, images, kit.wall),
-                            new BrokerMetrics(kit.registry))
+                            new IsolationCheck(1, images, kit.wall))
                     .checkpoint();
             FollowerReplica sound = replicas.get(1 - faulty);
             assertThat(Objects.requireNonNull(sound.log()).flushedOffset(), is(2L));
@@ -219,14 +179,13 @@ class HousekeepingTest {
             followers.follow(
                     partition,
                     new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2),
-                    PartitionSettings.of(TopicSettings.of(COMPACTED), 86_400_000L, true));
+                    PartitionSettings.of(TopicSettings.of(COMPACTED), 86_400_000L, true, 100));
             FollowerReplica replica = Objects.requireNonNull(followers.get(partition));
             Housekeeper housekeeper = new Housekeeper(
                     List::of,
                     followers,
                     TestFollowers.context(store, kit.wall, bugs),
-                    new IsolationCheck(1, images, kit.wall),
-                    new BrokerMetrics(kit.registry));
+                    new IsolationCheck(1, images, kit.wall));
 
             replicate(replica, keyed(kit, "k", 1));
             BatchBuilder open = new BatchBuilder(Compression.NONE, -1)
@@ -240,7 +199,7 @@ class HousekeepingTest {
 
             long end = replica.position().orElseThrow().offset();
             ControlRecord abort = new ControlRecord(ControlRecord.Outcome.ABORT, 0);
-            replica.append(replica.position().orElseThrow(), abort.toBatch(end, 1, 7, (short) 0, kit.now()), end, 0);
+            replica.append(replica.position().orElseThrow(), abort.toBatch(end, 1, 7, (short) 0, kit.now()), 0, end, 0);
             housekeeper.compaction();
             assertThat("another leader may not have the marker", offsets(replica, "k"), contains(0L, 1L));
 
@@ -255,7 +214,7 @@ class HousekeepingTest {
     /** Appends a batch at the end of the follower's log, which is committed up to there. */
     private static void replicate(FollowerReplica replica, BatchBuilder batch) {
         long end = replica.position().orElseThrow().offset();
-        replica.append(replica.position().orElseThrow(), batch.build(end, 1), end + 1, 0);
+        replica.append(replica.position().orElseThrow(), batch.build(end, 1), 0, end + 1, 0);
     }
 
     private static BatchBuilder keyed(BrokerKit kit, String key, int bytes) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderReplicasTest {
     private static final TopicPartition P = new TopicPartition(new UUID(9, 9), 0);
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();

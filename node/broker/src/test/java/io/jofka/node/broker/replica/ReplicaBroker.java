@@ -230,7 +230,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         every(60 * MS, () -> followers.checkDeadlines(nanos()));
         every(LAG / 2, () -> leaders.open().forEach(leader -> leader.reviewFollowers(nanos(), LAG)));
         Housekeeper housekeeper =
-                new Housekeeper(leaders::open, followers, context, new IsolationCheck(node.id, this, this), counters);
+                new Housekeeper(leaders::open, followers, context, new IsolationCheck(node.id, this, this));
         every(700 * MS, housekeeper::checkpoint);
         every(900 * MS, housekeeper::retention);
         every(800 * MS, housekeeper::compaction);

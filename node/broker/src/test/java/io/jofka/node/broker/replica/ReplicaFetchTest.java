@@ -30,7 +30,7 @@ final class ReplicaFetchTest {
     private static final UUID TOPIC = new UUID(9, 9);
     private static final int LEADER = 2;
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();

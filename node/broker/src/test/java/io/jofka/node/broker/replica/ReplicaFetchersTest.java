@@ -38,7 +38,7 @@ final class ReplicaFetchersTest {
     private static final UUID TOPIC = new UUID(9, 9);
     private static final int PARTITIONS = 150;
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();
@@ -136,7 +136,7 @@ final class ReplicaFetchersTest {
 
     @Test
     void theThreadThatCompletesTheFlushSendsTheAcknowledgement() {
-        follow(1, PartitionSettings.of(TopicSettings.of(Map.of("durability", "forced")), 86_400_000L, true));
+        follow(1, PartitionSettings.of(TopicSettings.of(Map.of("durability", "forced")), 86_400_000L, true, 100));
         await("the partition is fetched", () -> requested.size() > 1);
         partitionWithRecords = 0;
         await("the follower waits for its flush", () -> diskIsDone.getNumberOfDependents() > 0);

@@ -42,7 +42,7 @@ final class ReplicaReadsTest {
     private static final TopicPartition P = new TopicPartition(ID, 0);
     private static final PartitionImage IMAGE = new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 1, 0, 1);
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true, 100);
 
     private final SimulatedClock clock = new SimulatedClock();
     private final List<Throwable> bugs = new ArrayList<>();

@@ -103,7 +103,7 @@ final class SimPartition implements LeaderReplica.Context {
             configs.put("retention.bytes", "4096");
         }
         return PartitionSettings.of(
-                TopicSettings.of(configs), BrokerConfig.defaults().producerExpiryMs(), true);
+                TopicSettings.of(configs), BrokerConfig.defaults().producerExpiryMs(), true, 100);
     }
 
     boolean hasRetention() {

@@ -91,7 +91,7 @@ final class TieredReplicasTest {
         List<Long> mebibytes = Stream.of("-2", "209715200", "1")
                 .map(bytes -> TopicSettings.of(Map.of("local.retention.bytes", bytes)))
                 .map(topic ->
-                        PartitionSettings.of(topic, 1, true).tiered(none).log().segmentBytes() >> 20)
+                        PartitionSettings.of(topic, 1, true, 100).tiered(none).log().segmentBytes() >> 20)
                 .toList();
         assertThat(mebibytes, contains(128L, 50L, 16L));
     }

@@ -23,14 +23,16 @@ final class LogAppender {
     private final ByteBuffer[] buffers;
     private final List<BatchHeader> headers;
     private final LogConfig config;
+    private final WriteTimes written;
     private final List<Segment> created = new ArrayList<>(0);
     private final List<Segment> closed = new ArrayList<>(0);
 
-    LogAppender(LogInternals log, ByteBuffer[] buffers, List<BatchHeader> headers) {
+    LogAppender(LogInternals log, ByteBuffer[] buffers, List<BatchHeader> headers, long ageMs) {
         this.log = log;
         this.buffers = buffers;
         this.headers = headers;
         this.config = log.config();
+        this.written = WriteTimes.at(log.context.clock().wallMs() - Math.max(0, ageMs));
     }
 
     void run() {
@@ -83,24 +85,18 @@ final class LogAppender {
     private List<SegmentWrite> plan(boolean appendable) {
         List<SegmentWrite> pieces = new ArrayList<>(1);
         Segment segment = log.active();
-        long firstTimestamp = firstTimestamp(segment);
         int position = segment.sizeBytes();
         int from = 0;
         int size = 0;
         for (int i = 0; i < headers.size(); i++) {
             BatchHeader header = headers.get(i);
-            if ((i == 0 && !appendable) || mustRoll(segment, (long) position + size, firstTimestamp, header)) {
+            if ((i == 0 && (!appendable || isOver(segment))) || mustRoll(segment, (long) position + size, header)) {
                 pieces.add(new SegmentWrite(segment, position, from, i, size));
                 segment = Segment.empty(
                         log.paths, baseOfNext(i), log.context.clock().wallMs());
-                firstTimestamp = -1;
                 position = 0;
                 from = i;
                 size = 0;
-            }
-            if (firstTimestamp < 0) {
-                firstTimestamp = header.maxTimestampMs();
-                segment.firstTimestampMs = firstTimestamp;
             }
             size += header.sizeBytes();
         }
@@ -119,24 +115,19 @@ final class LogAppender {
         return header.lastOffset() - end > Integer.MAX_VALUE ? header.baseOffset() : end;
     }
 
-    /**
-     * Whether to roll: because of size, offsets that the index cannot hold, or time since the first batch, as in Kafka.
-     */
-    private boolean mustRoll(Segment segment, long sizeBytes, long firstTimestamp, BatchHeader header) {
+    /** Whether the active segment was begun too long ago, or has only deleted records, which new ones would keep on disk. */
+    private boolean isOver(Segment active) {
+        return active.sizeBytes() > 0
+                && (written.lastMs() - active.written.firstMs() > config.segmentMs()
+                        || active.endOffset() <= log.startOffset());
+    }
+
+    /** Whether to roll because of size, or of offsets that the index cannot hold. */
+    private boolean mustRoll(Segment segment, long sizeBytes, BatchHeader header) {
         if (header.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
             return true;
         }
-        if (sizeBytes == 0) {
-            return false;
-        }
-        long limit = Math.min(config.segmentBytes(), Integer.MAX_VALUE);
-        if (sizeBytes + header.sizeBytes() > limit) {
-            return true;
-        }
-        long waitedMs = firstTimestamp >= 0
-                ? header.maxTimestampMs() - firstTimestamp
-                : log.context.clock().wallMs() - segment.createdMs();
-        return waitedMs > config.segmentMs();
+        return sizeBytes > 0 && sizeBytes + header.sizeBytes() > Math.min(config.segmentBytes(), Integer.MAX_VALUE);
     }
 
     /** Loads the index of the active segment. Returns false if its file has lost its end. */
@@ -174,23 +165,6 @@ final class LogAppender {
 
     private static SparseIndex indexOf(Segment segment) {
         return Objects.requireNonNull(segment.loadedIndex(), "index of an active segment");
-    }
-
-    private long firstTimestamp(Segment segment) {
-        if (segment.sizeBytes() == 0) {
-            // a timestamp recorded here belongs to a rejected append
-            return -1;
-        }
-        if (segment.firstTimestampMs < 0) {
-            try (SegmentReader reader = new SegmentReader(log, segment);
-                    BatchCursor walk = BatchCursor.of(reader, BatchCursor.Start.first(segment), 0)
-                            .ignoringDamage()) {
-                if (walk.next()) {
-                    segment.firstTimestampMs = walk.maxTimestampMs();
-                }
-            }
-        }
-        return segment.firstTimestampMs;
     }
 
     /** Returns the segment's file. A segment with records is never retired while the monitor is held. */
@@ -348,6 +322,7 @@ final class LogAppender {
                 maxTimestamp = Math.max(maxTimestamp, header.maxTimestampMs());
                 epochs = epochs.with(header.leaderEpoch(), header.baseOffset());
             }
+            segment.written = extent.sizeBytes() == 0 ? written : segment.written.including(written);
             log.extend(new SegmentExtent(position, headers.get(piece.to - 1).nextOffset(), maxTimestamp), epochs);
             log.context.metrics().appendedBytes.add(piece.sizeBytes);
         }

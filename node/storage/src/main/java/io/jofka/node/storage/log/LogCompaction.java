@@ -56,7 +56,7 @@ final class LogCompaction {
         }
         try {
             Segment active = log.active();
-            if (isOverdue(firstTimestamp(active), nowMs)) {
+            if (isOverdue(active, nowMs)) {
                 LogRetention.rollIfActive(log, active);
             }
             Segment[] all = log.segments();
@@ -91,7 +91,7 @@ final class LogCompaction {
         while (end < all.length - 1) {
             SegmentExtent extent = all[end].extent();
             boolean young =
-                    config.minCompactionLagMs() > 0 && extent.maxTimestampMs() > nowMs - config.minCompactionLagMs();
+                    config.minCompactionLagMs() > 0 && all[end].written.lastMs() > nowMs - config.minCompactionLagMs();
             if (extent.endOffset() > highWatermark || young) {
                 break;
             }
@@ -100,46 +100,33 @@ final class LogCompaction {
         return end;
     }
 
-    private boolean isDue(Segment[] all, int end, long dirtyFrom, long nowMs) throws IOException {
+    private boolean isDue(Segment[] all, int end, long dirtyFrom, long nowMs) {
         long clean = 0;
         long dirty = 0;
-        long oldest = Long.MAX_VALUE;
+        boolean overdue = false;
         for (int i = 0; i < end; i++) {
             Segment segment = all[i];
             if (segment.endOffset() <= dirtyFrom) {
                 clean += segment.sizeBytes();
             } else {
                 dirty += segment.sizeBytes();
-                oldest = Math.min(oldest, firstTimestamp(segment));
+                overdue |= isOverdue(segment, nowMs);
             }
         }
-        return dirty > 0 && (isOverdue(oldest, nowMs) || dirty > config.minCleanableDirtyRatio() * (clean + dirty));
+        return dirty > 0 && (overdue || dirty > config.minCleanableDirtyRatio() * (clean + dirty));
     }
 
-    private boolean isOverdue(long timestampMs, long nowMs) {
-        return timestampMs >= 0 && nowMs - timestampMs > config.maxCompactionLagMs();
+    private boolean isOverdue(Segment segment, long nowMs) {
+        return segment.sizeBytes() > 0 && nowMs - segment.written.firstMs() > config.maxCompactionLagMs();
     }
 
-    private long firstTimestamp(Segment segment) throws IOException {
-        long[] first = {Long.MAX_VALUE};
-        if (config.maxCompactionLagMs() < Long.MAX_VALUE && segment.extent().maxTimestampMs() >= 0) {
-            forEachBatch(segment, false, walk -> {
-                boolean hasTime = walk.maxTimestampMs() >= 0;
-                first[0] = hasTime ? walk.maxTimestampMs() : first[0];
-                return !hasTime;
-            });
-        }
-        // a producer's clock may be ahead
-        return segment.sizeBytes() == 0 ? Long.MAX_VALUE : Math.min(first[0], segment.createdMs());
-    }
-
-    private void forEachBatch(Segment segment, boolean whole, Step step) throws IOException {
+    private void forEachBatch(Segment segment, Step step) throws IOException {
         if (segment.sizeBytes() == 0) {
             return;
         }
         BatchCursor.Start first = BatchCursor.Start.first(segment);
         try (SegmentReader reader = new SegmentReader(log, segment);
-                BatchCursor walk = whole ? BatchCursor.scan(reader, first) : BatchCursor.of(reader, first, 0)) {
+                BatchCursor walk = BatchCursor.scan(reader, first)) {
             boolean more = true;
             while (more && walk.next()) {
                 if (stopping.getAsBoolean() || log.integrity.isDamaged()) {
@@ -173,7 +160,7 @@ final class LogCompaction {
         }
         BatchCleaner cleaner = new BatchCleaner(log, latest, mapEnd, nowMs, newest);
         long freed = 0;
-        for (List<Segment> run : groupSegments(segments)) {
+        for (List<Segment> run : groupSegments(segments, nowMs)) {
             freed += cleanRun(run, cleaner);
         }
         synchronized (log) {
@@ -205,12 +192,10 @@ final class LogCompaction {
      */
     private long scanHeaders(Segment[] all, long dirtyFrom, long nowMs, Map<Long, Long> newest) throws IOException {
         long[] records = new long[1];
-        // a batch without a timestamp is as old as the batches around it
-        long[] time = {-1};
         for (Segment segment : all) {
-            forEachBatch(segment, true, walk -> {
-                time[0] = walk.maxTimestampMs() >= 0 ? walk.maxTimestampMs() : time[0];
-                if (walk.producerId() >= 0 && (time[0] < 0 || time[0] > nowMs - config.producerExpiryMs())) {
+            boolean isRecent = nowMs - segment.written.lastMs() < config.producerExpiryMs();
+            forEachBatch(segment, walk -> {
+                if (walk.producerId() >= 0 && isRecent) {
                     newest.put(walk.producerId(), walk.baseOffset());
                 }
                 if (walk.lastOffset() >= dirtyFrom) {
@@ -231,7 +216,7 @@ final class LogCompaction {
         boolean[] hasCapacity = {true};
         for (Segment segment : segments) {
             if (segment.endOffset() > dirtyFrom && hasCapacity[0]) {
-                forEachBatch(segment, true, walk -> {
+                forEachBatch(segment, walk -> {
                     if (walk.lastOffset() >= dirtyFrom && !walk.isControl() && !cleaner.isAborted(walk.header())) {
                         hasCapacity[0] = putKeys(latest, walk.load(), dirtyFrom);
                     }
@@ -257,7 +242,7 @@ final class LogCompaction {
     }
 
     /** Groups adjacent segments that fit into one, up to the end of the map. */
-    private List<List<Segment>> groupSegments(Segment[] segments) {
+    private List<List<Segment>> groupSegments(Segment[] segments, long nowMs) {
         List<List<Segment>> runs = new ArrayList<>();
         List<Segment> run = new ArrayList<>();
         long size = 0;
@@ -266,7 +251,7 @@ final class LogCompaction {
                 break;
             }
             boolean fits = size + segment.sizeBytes() <= Math.min(config.segmentBytes(), Integer.MAX_VALUE)
-                    && (run.isEmpty() || segment.endOffset() - run.getFirst().baseOffset() <= Integer.MAX_VALUE);
+                    && (run.isEmpty() || canMerge(run.getFirst(), segment, nowMs));
             if (!fits && !run.isEmpty()) {
                 runs.add(run);
                 run = new ArrayList<>();
@@ -279,6 +264,16 @@ final class LogCompaction {
             runs.add(run);
         }
         return runs;
+    }
+
+    /** A merged segment is as young as its last write. Without a limit, each pass would renew the oldest records and producers. */
+    private boolean canMerge(Segment first, Segment last, long nowMs) {
+        long spanMs = last.written.lastMs() - first.written.firstMs();
+        boolean producersAgeAlike = spanMs <= LogConfig.maxSpanMs(config.producerExpiryMs())
+                || nowMs - last.written.lastMs() >= config.producerExpiryMs();
+        return last.endOffset() - first.baseOffset() <= Integer.MAX_VALUE
+                && producersAgeAlike
+                && (!config.delete() || spanMs <= LogConfig.maxSpanMs(config.retentionMs()));
     }
 
     private long cleanRun(List<Segment> run, BatchCleaner cleaner) throws IOException {
@@ -306,7 +301,7 @@ final class LogCompaction {
     /** Returns true when a batch was removed or rewritten, or if only the new file has checksums of all its gaps. */
     private boolean copy(Segment segment, CleanedSegment cleaned, BatchCleaner cleaner) throws IOException {
         boolean[] changed = new boolean[1];
-        forEachBatch(segment, true, walk -> {
+        forEachBatch(segment, walk -> {
             ByteBuffer batch = walk.load();
             ByteBuffer kept = cleaner.clean(batch, walk.header());
             changed[0] |= isOther(kept, batch);

@@ -263,7 +263,7 @@ final class LogRecovery {
 
     private void add(RecordedSegments.Entry entry, int fileSize) {
         Segment segment = new Segment(
-                paths, entry.baseOffset(), entry.extent(), context.clock().wallMs());
+                paths, entry.baseOffset(), entry.extent(), WriteTimes.at(context.clock().wallMs()));
         add(segment);
         // the seal of a swap file may have been built from a changed epoch
         epochs = segment.endOffset() > checkpointed ? epochs.with(entry.epochs()) : epochs;
@@ -353,7 +353,7 @@ final class LogRecovery {
                     paths,
                     base,
                     new SegmentExtent(end, scan.nextOffset(), maxTimestamp),
-                    context.clock().wallMs());
+                    WriteTimes.at(context.clock().wallMs()));
             if (scan.hasSkippedDamage()) {
                 incomplete.add(segment);
             } else if (index != null) {
@@ -435,6 +435,7 @@ final class LogRecovery {
         log.restoreTruncationMarker(trustedTo);
         if (state != null) {
             log.integrity.restore(state.integrity(), Math.min(trustedTo, end));
+            WriteTimes.restore(log.segments(), state, trustedTo);
         }
         incomplete.forEach(segment -> LogScrub.inspect(log, segment));
         segments.forEach(new UnflushedRewriter(context)::rewriteUnflushedTail);

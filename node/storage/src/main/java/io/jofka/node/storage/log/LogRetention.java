@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Deletes the oldest segments by Kafka's rules: always those entirely below the log start offset; with cleanup policy
- * delete also those whose latest record is too old, and those that exceed the maximum log size. Segments with records
+ * Deletes the oldest segments: always those entirely below the log start offset; with cleanup policy
+ * delete also those whose last write is too long ago, and those that exceed the maximum log size. Segments with records
  * at or above the high watermark are never deleted, nor are those of a tiered log that are not uploaded yet.
  * If all segments are due, an empty one replaces them.
  *
@@ -84,10 +84,10 @@ final class LogRetention {
             if ((last && extent.sizeBytes() == 0) || extent.endOffset() > bound) {
                 break;
             }
-            boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= remoteStart();
+            boolean below = extent.endOffset() <= Math.max(log.startOffset(), remoteStart());
             boolean old = config.delete()
                     && config.retentionMs() >= 0
-                    && nowMs - newestMs(all, due, nowMs) > config.retentionMs();
+                    && nowMs - writtenMs(all, due, nowMs) > config.retentionMs();
             boolean large = config.delete() && config.retentionBytes() >= 0 && excess >= extent.sizeBytes();
             if (!below && !old && !large) {
                 break;
@@ -99,29 +99,13 @@ final class LogRetention {
     }
 
     /** A segment that compaction has emptied expires with the next records, or its readers would be out of range early. */
-    private long newestMs(Segment[] all, int from, long nowMs) {
+    private long writtenMs(Segment[] all, int from, long nowMs) {
         for (int i = from; i < all.length; i++) {
             if (all[i].sizeBytes() > 0 || !config.compact()) {
-                return newestMs(all[i], all[i].extent(), nowMs);
+                return all[i].written.lastMs();
             }
         }
         return nowMs;
-    }
-
-    /**
-     * The age of records without timestamps is that of the last write to their file, even across restarts. So is that of
-     * uploaded records with future timestamps, which would keep all later segments on disk.
-     */
-    private long newestMs(Segment segment, SegmentExtent extent, long nowMs) {
-        boolean uploadedEarly = config.remote().isPresent() && extent.maxTimestampMs() > nowMs;
-        if ((extent.maxTimestampMs() >= 0 && !uploadedEarly) || extent.sizeBytes() == 0) {
-            return extent.maxTimestampMs();
-        }
-        try {
-            return log.context.disk().modifiedMs(segment.path());
-        } catch (IOException failure) {
-            throw DirectoryHealth.unreadable("the modification time of " + segment, failure);
-        }
     }
 
     @GuardedBy("log")

@@ -29,7 +29,7 @@ record LogState(
         List<Stored> snapshots,
         IntegrityState.Stored integrity) {
     /** One segment. It ends where the next one starts, the last one at the log end offset. */
-    record SegmentState(long baseOffset, int sizeBytes, long maxTimestampMs) {}
+    record SegmentState(long baseOffset, int sizeBytes, long maxTimestampMs, WriteTimes written) {}
 
     private static final int FIXED_BYTES = 16 + 4 + 1 + 1 + 8 + 8 + 8 + 8 + 4 + 8 + 8 + 8 + 4 + 1;
     private static final int SEGMENT_BYTES = 20;
@@ -39,7 +39,7 @@ record LogState(
             List<SegmentState> segments = new ArrayList<>(log.segments().length);
             for (Segment segment : log.segments()) {
                 SegmentExtent extent = segment.extent();
-                segments.add(new SegmentState(segment.baseOffset(), extent.sizeBytes(), extent.maxTimestampMs()));
+                segments.add(new SegmentState(segment.baseOffset(), extent.sizeBytes(), extent.maxTimestampMs(), segment.written));
             }
             // until the damage is repaired, recovery must find it again and not mistake it for a torn tail
             LogInternals.Damage damage = log.damage();
@@ -69,6 +69,19 @@ record LogState(
     }
 
     LogState with(boolean isClean, IntegrityState.Stored stored) {
+        return with(isClean, stored, segments);
+    }
+
+    /** Returns this state with the next write times of the buffer, one for each segment. */
+    LogState withWriteTimes(ByteBuffer in) {
+        List<SegmentState> timed = new ArrayList<>(segments.size());
+        for (SegmentState segment : segments) {
+            timed.add(new SegmentState(segment.baseOffset, segment.sizeBytes, segment.maxTimestampMs, WriteTimes.read(in)));
+        }
+        return with(clean, integrity, timed);
+    }
+
+    private LogState with(boolean isClean, IntegrityState.Stored stored, List<SegmentState> all) {
         return new LogState(
                 partition,
                 isClean,
@@ -78,7 +91,7 @@ record LogState(
                 cleanedTo,
                 damagedAt,
                 aborted,
-                segments,
+                all,
                 epochs,
                 snapshots,
                 stored);
@@ -129,7 +142,7 @@ record LogState(
         int count = in.getInt();
         List<SegmentState> segments = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            segments.add(new SegmentState(in.getLong(), in.getInt(), in.getLong()));
+            segments.add(new SegmentState(in.getLong(), in.getInt(), in.getLong(), WriteTimes.UNKNOWN));
         }
         EpochTable epochs = EpochTable.read(in);
         int snapshotCount = in.get();

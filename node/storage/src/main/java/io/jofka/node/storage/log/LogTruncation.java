@@ -108,13 +108,12 @@ final class LogTruncation {
             log.journal.invalidateEntries();
             writeMarker(end);
 
-            Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.createdMs());
+            Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.written);
             shorter.setIndex(reader == null ? index : index.truncatedTo(extent, reader));
             shorter.exists = last.exists
                     && (reader == null
                             || extent.sizeBytes() > 0
                             || !reader.file().isMissing());
-            shorter.firstTimestampMs = extent.sizeBytes() == 0 ? -1 : last.firstTimestampMs;
             shorter.damage.inherit(last.damage, extent);
             log.truncate(at, shorter);
             truncateIndexes(end);

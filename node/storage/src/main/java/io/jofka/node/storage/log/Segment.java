@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class Segment {
     private final LogPaths paths;
     private final long baseOffset;
-    private final long createdMs;
     private volatile SegmentExtent extent;
     private volatile boolean retired;
 
@@ -27,8 +26,8 @@ final class Segment {
     /** Whether offsets are missing between this segment and the next one, and no durable seal records that yet. */
     volatile boolean endsWithGap;
 
-    /** Timestamp of the first batch, used for rolling by time; -1 when not read yet. Owner only. */
-    long firstTimestampMs = -1;
+    /** Replaced under the log's monitor, before the extent that it covers. */
+    volatile WriteTimes written;
 
     /** Whether the file is known to exist; an empty segment may have none. Guarded by the log's monitor. */
     boolean exists;
@@ -41,11 +40,11 @@ final class Segment {
     volatile @Nullable OpenFile openFile;
     private volatile @Nullable SparseIndex index;
 
-    Segment(LogPaths paths, long baseOffset, SegmentExtent extent, long createdMs) {
+    Segment(LogPaths paths, long baseOffset, SegmentExtent extent, WriteTimes written) {
         this.paths = paths;
         this.baseOffset = baseOffset;
         this.extent = extent;
-        this.createdMs = createdMs;
+        this.written = written;
         this.flushedBytes = extent.sizeBytes();
         // a segment emptied by compaction still covers offsets and has an empty file
         this.exists = extent.sizeBytes() > 0 || extent.endOffset() > baseOffset;
@@ -54,7 +53,7 @@ final class Segment {
 
     /** Creates a segment without records. */
     static Segment empty(LogPaths paths, long baseOffset, long nowMs) {
-        return new Segment(paths, baseOffset, new SegmentExtent(0, baseOffset, -1), nowMs);
+        return new Segment(paths, baseOffset, new SegmentExtent(0, baseOffset, -1), WriteTimes.at(nowMs));
     }
 
     static long totalBytes(Segment[] all) {
@@ -63,10 +62,6 @@ final class Segment {
 
     long baseOffset() {
         return baseOffset;
-    }
-
-    long createdMs() {
-        return createdMs;
     }
 
     SegmentExtent extent() {

@@ -44,8 +44,9 @@ final class SegmentLog implements Log {
             SegmentExtent extent = new SegmentExtent(at.sizeBytes(), end, at.maxTimestampMs());
             segments[i] = at.sizeBytes() == 0 && end == at.baseOffset()
                     ? Segment.empty(paths, end, now)
-                    : new Segment(paths, at.baseOffset(), extent, now);
+                    : new Segment(paths, at.baseOffset(), extent, WriteTimes.at(now));
         }
+        WriteTimes.restore(segments, state, Long.MAX_VALUE);
         FlushPoint flushPoint = state.flushPoint().offset() > state.endOffset()
                 ? FlushPoint.before(state.endOffset(), state.flushPoint().segmentBase())
                 : state.flushPoint();
@@ -123,8 +124,19 @@ final class SegmentLog implements Log {
     }
 
     @Override
-    public void append(ByteBuffer[] batches, List<BatchHeader> headers) {
-        new LogAppender(internals, batches, headers).run();
+    public void append(ByteBuffer[] batches, List<BatchHeader> headers, long ageMs) {
+        new LogAppender(internals, batches, headers, ageMs).run();
+    }
+
+    @Override
+    public long writtenMs(long fromOffset, long endOffset) {
+        Segment[] all = internals.segments();
+        int at = LogInternals.floor(all, fromOffset);
+        long latestMs = all[at].written.lastMs();
+        while (++at < all.length && all[at].baseOffset() < endOffset) {
+            latestMs = Math.max(latestMs, all[at].written.lastMs());
+        }
+        return latestMs;
     }
 
     @Override

@@ -70,7 +70,10 @@ record SegmentSwap(LogInternals log, int truncations) {
 
     @GuardedBy("log")
     private void publish(Segment[] all, int at, int count, SegmentExtent extent, long base, SparseIndex index) {
-        Segment fresh = new Segment(log.paths, base, extent, all[at].createdMs());
+        WriteTimes written = Arrays.stream(all, at, at + count)
+                .map(segment -> segment.written)
+                .reduce(all[at].written, WriteTimes::including);
+        Segment fresh = new Segment(log.paths, base, extent, written);
         fresh.exists = true;
         fresh.setIndex(index);
         log.swap(at, count, fresh);

@@ -144,6 +144,7 @@ class CompactionPassTest {
 
     @Test
     void producerWhoseRecordsAreGoneIsRememberedUntilItExpires() {
+        kit.setWallMs(100_000);
         Log log = LogKit.log(kit.open(), COMPACTED);
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1).producer(5, (short) 0, 0);
         builder.append(100_000, LogKit.bytes("k"), LogKit.bytes("mine"), List.of());

@@ -92,7 +92,8 @@ class FullDiskTest {
         LogDirectory directory = kit.open();
         Log log = LogKit.log(directory, DELETED);
         for (int i = 0; i < 400; i++) {
-            LogKit.append(log, LogKit.keyed(i, i < 390 ? i : 10_000, "k" + i, "v" + i));
+            kit.setWallMs(i < 390 ? i : 10_000);
+            LogKit.append(log, LogKit.keyed(i, i, "k" + i, "v" + i));
         }
         log.flush();
         long before = log.sizeBytes();
@@ -116,7 +117,7 @@ class FullDiskTest {
         LogKit.append(log, 0, 1, "old");
         log.flush();
         kit.disk.limitFreeBytes(1);
-        assertThat(log.applyRetention(10_000, 1), greaterThan(0L));
+        assertThat(log.applyRetention(kit.clock.wallMs() + 10_000, 1), greaterThan(0L));
         assertThat(log.logStartOffset(), is(1L));
         kit.disk.crash(1);
         kit.disk.heal();

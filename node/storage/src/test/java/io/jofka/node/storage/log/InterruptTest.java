@@ -121,7 +121,7 @@ class InterruptTest {
         changes.put("force", Log::flush);
         changes.put("advanceStart", log -> log.advanceStart(5));
         changes.put("truncateTo", log -> log.truncateTo(50));
-        changes.put("applyRetention", log -> log.applyRetention(10_000, 100));
+        changes.put("applyRetention", log -> log.applyRetention(Long.MAX_VALUE, 100));
         changes.put("compact", log -> log.compact(10_000, 100));
         changes.put("close", Log::close);
         changes.put("delete", Log::delete);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LogCompactionTest {
@@ -35,6 +36,11 @@ class LogCompactionTest {
     private final LogKit kit = new LogKit();
     private LogDirectory directory = kit.open();
     private Log log = LogKit.log(directory, COMPACTED);
+
+    @BeforeEach
+    void writeAtTheTimeOfTheTimestamps() {
+        kit.setWallMs(1_000);
+    }
 
     @Test
     void lastValueOfEachKeyStaysAtItsOffset() {

@@ -51,6 +51,11 @@ public final class LogKit {
     final List<String> eventDetails = new ArrayList<>();
     public StorageConfig config = StorageConfig.simulated();
 
+    /** Sets the time of the next writes. */
+    public void setWallMs(long wallMs) {
+        clock.jumpWallMs(wallMs - clock.wallMs());
+    }
+
     public LogDirectory open() {
         return open(disk);
     }
@@ -113,13 +118,17 @@ public final class LogKit {
     }
 
     public static void append(Log log, ByteBuffer... batches) {
+        appendWithAge(log, 0, batches);
+    }
+
+    static void appendWithAge(Log log, long ageMs, ByteBuffer... batches) {
         List<BatchHeader> headers = new ArrayList<>();
         for (ByteBuffer batch : batches) {
             for (BatchReader reader : BatchSequence.of(batch, InflationLimits.defaults())) {
                 headers.add(reader.header());
             }
         }
-        log.append(batches, headers);
+        log.append(batches, headers, ageMs);
     }
 
     /** Appends one batch at the log's end. */

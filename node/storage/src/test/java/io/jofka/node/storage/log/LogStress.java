@@ -175,7 +175,9 @@ final class LogStress {
             }
             batches.add(builder.build(base, epoch));
         }
-        LogKit.append(log, batches.toArray(new ByteBuffer[0]));
+        // the age moves the write to the time of this test's clock
+        long ageMs = internals().context.clock().wallMs() - clock.get();
+        LogKit.appendWithAge(log, ageMs, batches.toArray(new ByteBuffer[0]));
         if (dice.nextInt(3) > 0) {
             highWatermark = next;
         }

@@ -67,7 +67,7 @@ class NetworkFileSystemTest {
         Log log = filledLog();
         try (LogSlice _ = log.read(RECORDS / 2, 100, RECORDS, true)) {
             switch (removal) {
-                case "retention" -> log.applyRetention(10_000, RECORDS);
+                case "retention" -> log.applyRetention(kit.clock.wallMs() + 10_000, RECORDS);
                 case "compaction" -> log.compact(1_000, RECORDS);
                 default -> log.truncateTo(1);
             }

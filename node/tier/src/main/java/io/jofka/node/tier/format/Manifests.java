@@ -63,17 +63,12 @@ public final class Manifests {
         DataObject first = objects.isEmpty() ? DataObject.getDefaultInstance() : objects.getFirst();
         long start = manifest.getLogStart();
         long bytes = objects.stream().mapToLong(DataObject::getBatchBytes).sum();
-        long newestMs = objects.stream().mapToLong(Manifests::newestMs).max().orElse(0);
+        long newestMs = objects.stream().mapToLong(object -> Math.max(object.getMaxTimestamp(), object.getWrittenMs())).max().orElse(0);
         var summary = new RemoteLog.Summary(
-                start, first.getBatchBytes(), newestMs(first), newestMs, manifest.getMaxProducerId());
+                start, first.getBatchBytes(), first.getWrittenMs(), newestMs, manifest.getMaxProducerId());
         var ref = new RemoteLog.ManifestRef(version, key, Frame.storedCrc(framed), bytes, lastEpoch(manifest), summary);
         return new RemoteLog(
                 directory, start, objects.isEmpty() ? start : objects.getLast().getEndOffset(), ref);
-    }
-
-    /** The time from which retention counts. */
-    public static long newestMs(DataObject object) {
-        return object.getMaxTimestamp() >= 0 ? object.getMaxTimestamp() : object.getUploadedMs();
     }
 
     private static int lastEpoch(Manifest manifest) {

@@ -38,8 +38,11 @@ public final class ObjectSummary {
             List<EpochStart> epochs,
             long maxProducerId) {}
 
-    /** @param producers the state at the base offset; it is updated */
-    public ObjectSummary(ObjectKey key, long baseOffset, ProducerState producers, long nowMs) {
+    /**
+     * @param producers the state at the base offset; it is updated
+     * @param writtenMs no record of the object was written later
+     */
+    public ObjectSummary(ObjectKey key, long baseOffset, ProducerState producers, long writtenMs) {
         this.producers = producers;
         entry = DataObject.newBuilder()
                 .setVersion(key.version())
@@ -48,7 +51,7 @@ public final class ObjectSummary {
                 .setBaseOffset(baseOffset)
                 .setEndOffset(baseOffset)
                 .setMaxTimestamp(-1)
-                .setUploadedMs(nowMs);
+                .setWrittenMs(writtenMs);
     }
 
     public long endOffset() {
@@ -90,7 +93,7 @@ public final class ObjectSummary {
                     .setOffset(endOffset())
                     .build());
         }
-        var _ = producers.replay(header, marker, entry.getUploadedMs());
+        var _ = producers.replay(header, marker, entry.getWrittenMs());
         if (!CopyEpochs.isCopy(header.leaderEpoch())) {
             maxProducerId = Math.max(maxProducerId, header.producerId());
         }

@@ -94,7 +94,7 @@ final class ManifestRebuild {
                     .setRandom(key.random())
                     .setBatchBytes((int) (end - length))
                     .setTrailerBytes(length)
-                    .setUploadedMs(log.manifest().summary().newestMs());
+                    .setWrittenMs(log.manifest().summary().newestMs());
             List<Block> blocks = read(key, end - length, length, bytes -> {
                 Trailer trailer = Frame.TRAILER.decode(key.toString(), bytes);
                 entry.setTrailerCrc(Frame.storedCrc(bytes));

@@ -7,17 +7,12 @@ import io.jofka.node.storage.Log.SegmentInfo;
 import io.jofka.node.storage.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the part of a log that is not uploaded. It reads one batch each time the remote end moves. */
 final class Backlog {
     private final Log log;
-
-    /** When segments without timestamps were first seen, by end offset. */
-    private Map<Long, Long> untimed = Map.of();
 
     private @Nullable First first;
 
@@ -53,7 +48,7 @@ final class Backlog {
                 || first.position() == Integer.MAX_VALUE) {
             first = find(remoteEnd, nowMs);
         }
-        return first == null ? TierPlan.Pending.NONE : after(first, nowMs);
+        return first == null ? TierPlan.Pending.NONE : after(first);
     }
 
     private @Nullable First find(long remoteEnd, long nowMs) {
@@ -72,9 +67,8 @@ final class Backlog {
         }
     }
 
-    private TierPlan.Pending after(First batch, long nowMs) {
+    private TierPlan.Pending after(First batch) {
         List<TierPlan.Piece> pieces = new ArrayList<>();
-        Map<Long, Long> stillUntimed = new HashMap<>();
         for (SegmentInfo segment : log.segments()) {
             long bytes = segment.sizeBytes();
             if (segment.endOffset() <= batch.offset() || bytes == 0) {
@@ -83,14 +77,9 @@ final class Backlog {
             if (segment.baseOffset() <= batch.offset()) {
                 bytes = Math.max(0, bytes - batch.position());
             }
-            long newestMs = segment.maxTimestampMs();
-            if (newestMs < 0) {
-                newestMs = untimed.getOrDefault(segment.endOffset(), nowMs);
-                stillUntimed.put(segment.endOffset(), newestMs);
-            }
-            pieces.add(new TierPlan.Piece(segment.endOffset(), bytes, newestMs, !segment.active()));
+            long writtenMs = log.writtenMs(segment.baseOffset(), segment.endOffset());
+            pieces.add(new TierPlan.Piece(segment.endOffset(), bytes, writtenMs, !segment.active()));
         }
-        untimed = stillUntimed;
         return new TierPlan.Pending(pieces, batch.offset(), batch.sinceMs());
     }
 }

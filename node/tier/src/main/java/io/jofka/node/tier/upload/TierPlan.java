@@ -3,7 +3,6 @@ package io.jofka.node.tier.upload;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import java.util.ArrayList;
@@ -39,11 +38,11 @@ record TierPlan(
     /** Beyond this share of the limit of objects, a small last one is merged with the next records. */
     private static final int MERGE_THRESHOLD_DIVISOR = 100;
 
-    /** Keeps records with old timestamps from being uploaded one by one. */
+    /** Keeps records that are past the local retention from being uploaded one by one. */
     private static final long MIN_WAIT_MS = 30_000;
 
     /** Records that expire together: an object, or the part of a segment that is not uploaded. */
-    record Piece(long endOffset, long bytes, long newestMs, boolean closed) {}
+    record Piece(long endOffset, long bytes, long writtenMs, boolean closed) {}
 
     /**
      * The records after {@code remoteEnd}.
@@ -90,7 +89,7 @@ record TierPlan(
         return firstRetainedOffset(manifest.getObjectsList().stream()
                 .filter(object -> object.getEndOffset() > log.logStart())
                 .map(object ->
-                        new Piece(object.getEndOffset(), object.getBatchBytes(), Manifests.newestMs(object), true))
+                        new Piece(object.getEndOffset(), object.getBatchBytes(), object.getWrittenMs(), true))
                 .toList());
     }
 
@@ -101,7 +100,7 @@ record TierPlan(
         long newerBytes = totalBytes(pieces);
         for (Piece piece : pieces) {
             newerBytes -= piece.bytes();
-            if (piece.endOffset() > offsets.highWatermark() || !hasExpired(piece.newestMs(), newerBytes)) {
+            if (piece.endOffset() > offsets.highWatermark() || !hasExpired(piece.writtenMs(), newerBytes)) {
                 break;
             }
             start = piece.endOffset();
@@ -109,13 +108,13 @@ record TierPlan(
         return start;
     }
 
-    private boolean hasExpired(long newestMs, long newerBytes) {
-        return topic.delete() && exceeds(newestMs, topic.retentionMs(), newerBytes, topic.retentionBytes());
+    private boolean hasExpired(long writtenMs, long newerBytes) {
+        return topic.delete() && exceeds(writtenMs, topic.retentionMs(), newerBytes, topic.retentionBytes());
     }
 
     /** Negative limits are never exceeded. */
-    private boolean exceeds(long newestMs, long limitMs, long newerBytes, long limitBytes) {
-        return (limitMs >= 0 && nowMs - newestMs > limitMs) || (limitBytes >= 0 && newerBytes >= limitBytes);
+    private boolean exceeds(long writtenMs, long limitMs, long newerBytes, long limitBytes) {
+        return (limitMs >= 0 && nowMs - writtenMs > limitMs) || (limitBytes >= 0 && newerBytes >= limitBytes);
     }
 
     /** The first pending pieces, which the topic's settings do not hold back. */
@@ -128,10 +127,10 @@ record TierPlan(
         int count = 0;
         for (Piece piece : pending.pieces()) {
             newerBytes -= piece.bytes();
-            // a timestamp in the future would hold back all later records
+            // a write under a clock that was ahead would hold back all later records
             boolean young = lags
-                    && piece.newestMs() <= nowMs + MIN_WAIT_MS
-                    && !exceeds(piece.newestMs(), lagMs, newerBytes, lagBytes);
+                    && piece.writtenMs() <= nowMs + MIN_WAIT_MS
+                    && !exceeds(piece.writtenMs(), lagMs, newerBytes, lagBytes);
             if (tiering.copyDisabled() || young) {
                 break;
             }
@@ -150,7 +149,7 @@ record TierPlan(
         for (Piece piece : eligible()) {
             boolean complete = piece.closed() && piece.endOffset() <= stable;
             if (!(complete || isUrgent(piece))
-                    || !expireTogether(pending.pieces().getFirst().newestMs(), piece.newestMs())) {
+                    || !expireTogether(pending.pieces().getFirst().writtenMs(), piece.writtenMs())) {
                 break;
             }
             end = Math.min(piece.endOffset(), stable);
@@ -162,7 +161,7 @@ record TierPlan(
         long waitedMs = nowMs - pending.sinceMs();
         long localMs = topic.tiering().localRetentionMs();
         boolean expiredLocally =
-                exceeds(piece.newestMs(), localMs, 0, topic.tiering().localRetentionBytes());
+                exceeds(piece.writtenMs(), localMs, 0, topic.tiering().localRetentionBytes());
         return piece.bytes() >= settings.objectBytes()
                 || waitedMs >= settings.intervalMs()
                 || (expiredLocally && waitedMs >= (localMs < 0 ? MIN_WAIT_MS : Math.min(localMs, MIN_WAIT_MS)));
@@ -181,8 +180,8 @@ record TierPlan(
             long from = Math.max(last.getBaseOffset(), log.logStart());
             boolean crowded = objects.size() > settings.maxObjects() / MERGE_THRESHOLD_DIVISOR
                     && expireTogether(
-                            Manifests.newestMs(objects.get(Math.max(0, objects.size() - 2))),
-                            pending.pieces().getFirst().newestMs());
+                            objects.get(Math.max(0, objects.size() - 2)).getWrittenMs(),
+                            pending.pieces().getFirst().writtenMs());
             if (last.getBatchBytes() < settings.objectBytes() / SMALL_OBJECT_DIVISOR
                     && last.getBatchBytes() + pending.pieces().getFirst().bytes() <= maxBytes
                     && from >= localStart

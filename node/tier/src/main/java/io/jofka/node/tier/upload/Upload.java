@@ -114,9 +114,10 @@ final class Upload {
         long neededEnd = range.index() < manifest.getObjectsCount()
                 ? manifest.getObjects(range.index()).getEndOffset()
                 : range.from() + 1;
+        long writtenMs = leader.log().writtenMs(range.from(), range.to());
         return producers(manifest, range)
                 .thenComposeAsync(
-                        producers -> scan(new ObjectSummary(key, range.from(), producers, plan.nowMs()), range),
+                        producers -> scan(new ObjectSummary(key, range.from(), producers, writtenMs), range),
                         context.executor)
                 .thenComposeAsync(
                         summary -> {
