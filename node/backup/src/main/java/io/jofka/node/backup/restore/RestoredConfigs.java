@@ -1,7 +1,6 @@
 package io.jofka.node.backup.restore;
 
 import io.jofka.api.model.Finding;
-import io.jofka.node.backup.proto.Chunk;
 import io.jofka.node.backup.proto.SavedLog;
 import io.jofka.node.backup.save.BackupContents;
 import io.jofka.node.backup.save.BackupContext;
@@ -18,8 +17,6 @@ import java.util.TreeMap;
 
 /** Chooses and checks the configurations of restored topics, and says what they mean for the records. Blocks, and throws problems. */
 final class RestoredConfigs {
-    private static final long EXPIRY_WARNING_MS = 3_600_000;
-
     private final RestoreInput input;
     private final List<Finding> notes;
     private final Map<String, String> oldDefaults = new TreeMap<>();
@@ -111,17 +108,14 @@ final class RestoredConfigs {
         }
     }
 
-    /** Retention goes by the timestamps of records, so it can delete restored ones at once. */
+    /** Restored records stay for the retention time, but a limit of the size deletes them at once. */
     void noteExpiry(TopicPlan topic) {
         Map<String, String> configs = new HashMap<>(input.backup().getMetadata().getTopicDefaultsMap());
         configs.putAll(topic.configs());
         TopicSettings settings = input.configs().settings(input.ownImage(), configs);
-        long horizonMs = input.cluster().wallMs() + EXPIRY_WARNING_MS - settings.retentionMs();
         long expiring = topic.logs().stream()
-                .mapToLong(
-                        log -> settings.retentionBytes() >= 0 && BackupContents.bytes(log) > settings.retentionBytes()
-                                ? log.getRecords()
-                                : settings.retentionMs() >= 0 ? olderThan(horizonMs, log) : 0)
+                .filter(log -> settings.retentionBytes() >= 0 && BackupContents.bytes(log) > settings.retentionBytes())
+                .mapToLong(SavedLog::getRecords)
                 .sum();
         if (settings.delete() && expiring > 0) {
             notes.add(Finding.note(
@@ -129,28 +123,9 @@ final class RestoredConfigs {
                     topic.name(),
                     "The retention of topic " + topic.name() + " will delete up to "
                             + BackupChooser.count(expiring, "restored record")
-                            + " within an hour.",
-                    "To keep them, restore it with retention.ms=-1"
-                            + (settings.retentionBytes() >= 0 ? " and retention.bytes=-1." : "."),
+                            + ".",
+                    "To keep them, restore it with retention.bytes=-1.",
                     "configs"));
         }
-    }
-
-    /** Where the times of records are unknown, that of the backup stands for them. */
-    private long olderThan(long horizonMs, SavedLog log) {
-        long savedMs = input.source().listed().timeMs();
-        if (!log.getFile().isEmpty()) {
-            return savedMs < horizonMs ? log.getRecords() : 0;
-        }
-        return Math.min(
-                log.getRecords(),
-                log.getChunksList().stream()
-                                .filter(chunk -> (chunk.getOldestMs() == 0 ? savedMs : chunk.getOldestMs()) < horizonMs)
-                                .mapToLong(Chunk::getRecords)
-                                .sum()
-                        + log.getTiered().getObjectsList().stream()
-                                .filter(object -> object.getMaxTimestamp() < horizonMs)
-                                .mapToLong(object -> object.getEndOffset() - object.getBaseOffset())
-                                .sum());
     }
 }

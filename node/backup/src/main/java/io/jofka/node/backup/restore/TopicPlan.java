@@ -165,13 +165,14 @@ record TopicPlan(
         return "0" + Long.toUnsignedString(id().getLeastSignificantBits());
     }
 
-    /** Names the tiered objects in this cluster's folder, to which {@link SourceCopies} copies them. */
+    /** Names the tiered objects in this cluster's folder, to which {@link SourceCopies} copies them. Their retention starts again. */
     private List<MetadataRecord> pointer(
             RestorePlan plan, SavedLog log, int epoch, BiConsumer<String, byte[]> manifests) {
         Manifest old = log.getTiered();
+        long nowMs = plan.input().cluster().wallMs();
         List<DataObject> objects = old.getObjectsList().stream()
                 .takeWhile(object -> !plan.findings().missingKeys().contains(ObjectKey.of(old, object)))
-                .map(object -> object.toBuilder().clearFolder().build())
+                .map(object -> object.toBuilder().clearFolder().setWrittenMs(nowMs).build())
                 .toList();
         if (objects.isEmpty()) {
             return List.of();
@@ -189,7 +190,8 @@ record TopicPlan(
                         .toList())
                 .build();
         long version = objects.stream().mapToLong(DataObject::getVersion).max().orElseThrow() + 1;
-        String key = new ObjectKey(directory, version, epoch - 1, id().getMostSignificantBits(), true).toString();
+        // the manifest of an earlier attempt has another time, and its pointer may still be committed
+        String key = new ObjectKey(directory, version, epoch - 1, id().getMostSignificantBits() ^ nowMs, true).toString();
         byte[] framed = Frame.MANIFEST.encode(manifest);
         manifests.accept(key, framed);
         return List.of(

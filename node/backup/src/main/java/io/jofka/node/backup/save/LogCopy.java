@@ -249,9 +249,7 @@ final class LogCopy {
             isRemainder = true;
         }
         target.observer().accept(batch);
-        long timeMs = batch.header().maxTimestampMs();
         currentChunk
-                .setOldestMs(buffer.size() == 0 ? timeMs : Math.min(timeMs, currentChunk.getOldestMs()))
                 .setRecords(currentChunk.getRecords() + batch.header().recordCount())
                 .setEndOffset(stored.header().nextOffset())
                 .setLastBatchCrc(Frame.crc(stored.bytes()));
