@@ -27,7 +27,6 @@ final class RecordCompletion {
     private final DataLimits limits;
     private final ChunkedProduce produce;
     private final DumpPartitions partitions;
-    private final Notes notes;
     private final byte @Nullable [] key;
     private final List<RecordHeader> headers;
     private final int partition;
@@ -45,7 +44,6 @@ final class RecordCompletion {
     RecordCompletion(DataLimits limits, MetadataImages images, ChunkedProduce produce, Parameters params, Notes notes) {
         this.limits = limits;
         this.produce = produce;
-        this.notes = notes;
         partitions = new DumpPartitions(
                 images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
         key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
@@ -169,11 +167,6 @@ final class RecordCompletion {
                     keyBytes == null || namesSchema(keyBytes, RecordPart.KEY)
                             ? FileRecord.Kind.STORED
                             : FileRecord.Kind.TEXT);
-        }
-        if (produce.hasExpired(record.timestampMs())) {
-            notes.add("Some records are older than the retention.ms of "
-                    + produce.target().topic().name()
-                    + ", which may delete them within minutes; raise it, or set it to -1.");
         }
         RecordFields fields = new RecordFields();
         fields.clear();
