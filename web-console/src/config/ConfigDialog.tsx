@@ -100,10 +100,7 @@ function Plan({ effect, change }: { effect?: Effect; change: string }) {
         </strong>
       )}
       {expiredRecords > 0 && (
-        <span>
-          Only whole segments are deleted, so a record stays until the newest one in its segment expires. A shorter{' '}
-          <code>segment.ms</code> makes that sooner.
-        </span>
+        <span>Only whole segments are deleted, so a record stays until the newest one in its segment expires.</span>
       )}
       {compactedRecords > 0 && (
         <strong>Of {plural(compactedRecords, 'record')}, only the newest for each key will stay.</strong>

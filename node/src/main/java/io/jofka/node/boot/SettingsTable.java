@@ -260,7 +260,7 @@ final class SettingsTable {
                     1_000_000,
                     "Maximum number of segment files kept open, at least 16. 0: derived from the open file limit of the"
                             + " process, up to 20000."),
-            duration("jofka.log.retention-interval", "5m", 100, DAY_MS, "Interval at which retention is applied."),
+            duration("jofka.log.retention-interval", "30s", 100, DAY_MS, "Interval at which retention is applied."),
             duration("jofka.log.compaction-interval", "15s", 100, DAY_MS, "How often logs are checked for compaction."),
             duration(
                     "jofka.log.checkpoint-interval",
