@@ -5,7 +5,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +22,6 @@ interface BalancedCluster {
 
     /** The bytes on the disk of each partition's leader, if it answers. */
     Map<TopicPartition, Long> sizes(List<TopicPartition> partitions);
-
-    /** Changes nothing if the topic has changed since this image of it. */
-    void setMinInSyncReplicas(TopicImage topic, int replicas);
 
     /** For each moving partition whose leader answers, a number that grows while its new replicas copy. */
     Map<TopicPartition, Long> progress(Map<TopicPartition, PartitionImage> moving);

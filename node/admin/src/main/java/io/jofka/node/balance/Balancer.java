@@ -5,7 +5,6 @@ import io.jofka.api.model.ProposedMove;
 import io.jofka.node.balance.plan.BalancePlanner;
 import io.jofka.node.balance.plan.PlannedMove;
 import io.jofka.node.balance.plan.PlannedMove.Reason;
-import io.jofka.node.broker.InternalTopic;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
@@ -15,7 +14,6 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -139,7 +137,6 @@ final class Balancer {
         int begun = 0;
         if (auto && unsafe.isEmpty()) {
             ongoing.review(image, moving, admission.limits().full(), nowMs());
-            raiseMinInSync(image);
             begun = current && holdsAll.isEmpty()
                     ? start(
                             image,
@@ -171,19 +168,6 @@ final class Balancer {
             movesOfRun = 0;
         }
         return view(mode, waitsFor.isPresent() ? "waiting" : "balanced", waitsFor, 0);
-    }
-
-    /** Raises min.insync.replicas from 1 to 2 for internal topics that have become fully replicated. */
-    private void raiseMinInSync(ClusterImage image) {
-        for (TopicImage topic : image.topics()) {
-            if (topic.internal()
-                    && "1".equals(topic.configs().get("min.insync.replicas"))
-                    && topic.partitions().stream()
-                            .allMatch(partition ->
-                                    !partition.isMoving() && partition.isr().size() >= InternalTopic.MAX_REPLICAS)) {
-                cluster.setMinInSyncReplicas(topic, 2);
-            }
-        }
     }
 
     /** Returns whether the plan can be used. */

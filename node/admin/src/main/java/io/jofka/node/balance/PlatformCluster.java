@@ -5,16 +5,12 @@ import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.TopicAdmin.ConfigChange;
-import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import java.util.HashMap;
@@ -85,18 +81,6 @@ record PlatformCluster(Platform platform, Extensions extensions, int maxDiskPerc
         Map<TopicPartition, Long> sizes = new HashMap<>();
         partitions.forEach(id -> responses.next().ifPresent(led -> sizes.put(id, led.sizeBytes())));
         return sizes;
-    }
-
-    @Override
-    public void setMinInSyncReplicas(TopicImage topic, int replicas) {
-        ConfigOp set = new ConfigOp(ConfigOp.Kind.SET, "min.insync.replicas", Integer.toString(replicas));
-        ConfigChange change =
-                new ConfigChange(Resource.TOPIC, topic.name(), List.of(set), Optional.of(topic.changedIndex()));
-        // a refused change is tried again with the next image
-        var _ = platform.metadata()
-                .topics()
-                .alterConfigs(List.of(change), false, COMMAND_MS)
-                .join();
     }
 
     @Override

@@ -205,10 +205,7 @@ final class ResilienceCheck {
         }
         if (replicas.size() == 1) {
             return new Finding(
-                    "replicas",
-                    name + " has only one replica." + first,
-                    // a partition never needs more replicas than it has, and an interrupted repair is named again
-                    setMinimum + 2 + " && " + replicate + " && jofka node await-sync");
+                    "replicas", name + " has only one replica." + first, replicate + " && jofka node await-sync");
         }
         if (replicas.size() == needed) {
             return new Finding(

@@ -287,11 +287,6 @@ final class ModelCluster implements BalancedCluster {
         return partitions.stream().collect(Collectors.toMap(id -> id, this::size));
     }
 
-    @Override
-    public void setMinInSyncReplicas(TopicImage topic, int replicas) {
-        configure(topic.name(), "min.insync.replicas", Integer.toString(replicas));
-    }
-
     void configure(String topic, String key, String value) {
         var set = new MetadataCommand.ConfigOp(MetadataCommand.ConfigOp.Kind.SET, key, value);
         kit.run(new MetadataCommand.AlterConfigs(

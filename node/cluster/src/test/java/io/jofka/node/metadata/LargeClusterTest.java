@@ -55,6 +55,7 @@ final class LargeClusterTest {
 
     @Test
     void everyDecisionLeavesRoomInOneBatch() {
+        minIsr(1);
         fill();
         NodeImage restarted = kit.image.node(2).orElseThrow();
         MachineFixture.accepted(kit.run(RegisterNode.of(

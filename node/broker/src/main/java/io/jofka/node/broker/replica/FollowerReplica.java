@@ -276,7 +276,8 @@ final class FollowerReplica {
      * @param ageMs how long ago the leader wrote them
      * @throws BadBatch if the bytes are not whole batches that continue this log; nothing is appended then
      */
-    synchronized boolean append(Position asked, ByteBuffer batches, long ageMs, long leaderHighWatermark, long leaderStart) {
+    synchronized boolean append(
+            Position asked, ByteBuffer batches, long ageMs, long leaderHighWatermark, long leaderStart) {
         Log now = logIfCurrent(asked);
         if (now == null) {
             return false;

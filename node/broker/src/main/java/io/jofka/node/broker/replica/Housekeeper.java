@@ -138,7 +138,10 @@ final class Housekeeper implements AutoCloseable {
                 return;
             }
             if (leader.remote().isEmpty()) {
-                maintain(leader, (log, highWatermark) -> log.applyRetention(nowMs, context.retentionBound(leader.partition(), log, highWatermark)));
+                maintain(
+                        leader,
+                        (log, highWatermark) -> log.applyRetention(
+                                nowMs, context.retentionBound(leader.partition(), log, highWatermark)));
             }
             leader.expireProducers(nowMs, context.producerExpiryMs());
         }

@@ -31,7 +31,8 @@ public record PartitionSettings(
      * @param forcedMarkers see {@link LeaderRules}
      * @param retentionIntervalMs retention starts no new segment more often than it runs, so that a short one makes few files
      */
-    public static PartitionSettings of(TopicSettings topic, long producerExpiryMs, boolean forcedMarkers, long retentionIntervalMs) {
+    public static PartitionSettings of(
+            TopicSettings topic, long producerExpiryMs, boolean forcedMarkers, long retentionIntervalMs) {
         long spanMs = Math.max(retentionIntervalMs, LogConfig.maxSpanMs(topic.delete() ? topic.retentionMs() : -1));
         LogConfig log = new LogConfig(
                 topic.segmentBytes(),

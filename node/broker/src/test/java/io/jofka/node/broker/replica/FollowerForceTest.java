@@ -94,7 +94,8 @@ final class FollowerForceTest {
     @Test
     void markerIsForcedEvenWhereThePageCacheIsEnough() {
         FollowerReplica replica = follow(Map.of("durability", "replicated"));
-        replica.append(replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0, 0);
+        replica.append(
+                replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0, 0);
         assertThat(ReplicaFetch.with(2, followers).startFlushes(store).isPresent(), is(false));
         ControlRecord commit = new ControlRecord(ControlRecord.Outcome.COMMIT, 0);
         replica.append(replica.position().orElseThrow(), commit.toBatch(1, 0, 7, (short) 0, 1), 0, 0, 0);

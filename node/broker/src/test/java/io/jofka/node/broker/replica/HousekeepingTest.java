@@ -84,6 +84,26 @@ class HousekeepingTest {
         assertThat(PartitionSettings.of(topic, 86_400_000L, true, 30_000).log().segmentMs(), is(segmentMs));
     }
 
+    @Test
+    void aNewReplicaDoesNotStartTheRetentionAgain() {
+        try (TieredBrokers brokers = new TieredBrokers()) {
+            brokers.configs.put("retention.ms", "10000");
+            brokers.elect(1);
+            brokers.write("a");
+            brokers.kit(1).wall.advanceMs(9_000);
+            brokers.elect(1, 2);
+            TieredBrokers.await("the copy", () -> brokers.offsets(2).logEndOffset() == 1);
+            brokers.elect(2);
+            BrokerKit moved = brokers.kit(2);
+            for (long ms : List.of(1_000L, 1L)) {
+                assertThat(brokers.offsets(2).logStartOffset(), is(0L));
+                moved.wall.advanceMs(ms);
+                moved.broker.housekeeper().retention();
+            }
+            assertThat(brokers.offsets(2).logStartOffset(), is(1L));
+        }
+    }
+
     /** Its own records were replaced by others, so only an empty batch tells of it, or nothing at all. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})

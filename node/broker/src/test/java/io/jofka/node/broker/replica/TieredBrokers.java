@@ -92,9 +92,9 @@ final class TieredBrokers implements AutoCloseable {
         }
     }
 
-    /** A timestamp for which the leader rolls a segment. */
+    /** Moves the clocks, so that the next write begins a segment, and returns the time. */
     long later() {
-        kit(leader).wall.advanceMs(100);
+        kits.values().forEach(kit -> kit.wall.advanceMs(100));
         return kit(leader).now();
     }
 

@@ -90,8 +90,11 @@ final class TieredReplicasTest {
         RemoteLog none = new RemoteLog("", 0, 0, RemoteLog.ManifestRef.NONE);
         List<Long> mebibytes = Stream.of("-2", "209715200", "1")
                 .map(bytes -> TopicSettings.of(Map.of("local.retention.bytes", bytes)))
-                .map(topic ->
-                        PartitionSettings.of(topic, 1, true, 100).tiered(none).log().segmentBytes() >> 20)
+                .map(topic -> PartitionSettings.of(topic, 1, true, 100)
+                                .tiered(none)
+                                .log()
+                                .segmentBytes()
+                        >> 20)
                 .toList();
         assertThat(mebibytes, contains(128L, 50L, 16L));
     }

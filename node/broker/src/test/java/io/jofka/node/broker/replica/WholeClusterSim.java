@@ -40,12 +40,10 @@ class WholeClusterSim {
         PinnedSeeds.assertReach(
                 Arrays.stream(Mark.values()).filter(Mark::isOfQuorum).toList(),
                 seed -> ReplicaRun.of(seed, Planted.NOTHING, true).keySet(),
-                1,
                 6,
                 9,
-                13,
-                21,
-                58);
+                51,
+                54);
     }
 
     /** {@link ReplicaTransactions} says what is checked. */

@@ -66,7 +66,7 @@ public final class NodeConfigKeys {
         rows.add(
                 row(DEFAULT_REPLICATION_FACTOR, ValueType.INT, "3", new IntegerRange(1, Short.MAX_VALUE))
                         .honoured(
-                                "Replicas per partition of a new topic if the request does not specify them. Unless this is set, such a topic also gets min.insync.replicas=2, and a cluster with fewer than three brokers uses 1."));
+                                "Replicas per partition of a new topic if the request does not specify them. Unless this is set, a cluster with fewer than three brokers uses 1."));
         rows.add(
                 longAtLeast(FOLLOWER_THROTTLE_RATE, Long.toString(Long.MAX_VALUE), 1)
                         .honoured(

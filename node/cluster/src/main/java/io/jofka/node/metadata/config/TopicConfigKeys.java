@@ -139,7 +139,8 @@ public final class TopicConfigKeys {
                     .honoured("Minimum time before a record is compacted."),
             intAtLeast("min.insync.replicas", "1", 1)
                     .defaultFrom("min.insync.replicas")
-                    .honoured("Minimum number of in-sync replicas, including the leader, for a write with acks=all."),
+                    .honoured(
+                            "Minimum number of in-sync replicas, including the leader, for a write with acks=all. Unless this is set, a topic with three or more replicas gets 2."),
             flag("preallocate", "false").defaultFrom("log.preallocate").accepted("segments grow as they are written"),
             longAtLeast("remote.copy.lag.bytes", "-1", -1)
                     .defaultFrom("log.remote.copy.lag.bytes")
@@ -162,7 +163,7 @@ public final class TopicConfigKeys {
                             "Size of a partition in bytes above which its oldest segments are deleted; negative for no limit."),
             longAtLeast("retention.ms", "604800000", -1)
                     .defaultFrom("log.retention.ms")
-                    .honoured("Age after which segments are deleted; -1 for no limit."),
+                    .honoured("Time for which records stay after they were written; -1 for no limit."),
             SCHEMA_KEY,
             SCHEMA_KEY_VERSION,
             SCHEMA_SUBJECTS,
@@ -179,7 +180,8 @@ public final class TopicConfigKeys {
                     .accepted("segments roll when they are written to, not all at the same time"),
             longAtLeast("segment.ms", "604800000", 1)
                     .defaultFrom("log.roll.ms")
-                    .honoured("Age at which a new segment is started, even if the current one is not full."),
+                    .honoured(
+                            "Age at which a new segment is started, even if the current one is not full. Retention lowers it to a quarter of retention.ms."),
             flag("unclean.leader.election.enable", "false")
                     .defaultFrom("unclean.leader.election.enable")
                     .accepted("a replica that may lack records becomes leader only on explicit request")));

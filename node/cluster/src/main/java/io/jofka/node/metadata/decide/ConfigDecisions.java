@@ -43,6 +43,10 @@ import org.jspecify.annotations.Nullable;
 record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<FeatureRules> features) {
     private static final String MIN_ISR = WeakestSettings.MIN_INSYNC_REPLICAS;
 
+    MinInSyncDefault minInSync() {
+        return new MinInSyncDefault(defaults);
+    }
+
     /** The answer of the first feature that has one. */
     <T> Optional<T> ask(Function<FeatureRules, Optional<T>> question) {
         return features.stream().map(question).flatMap(Optional::stream).findFirst();
@@ -155,7 +159,8 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<Fe
             if (conflict.isPresent()) {
                 return Outcome.rejected(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }
-            Map<String, Optional<String>> entries = difference(before, after);
+            Map<String, Optional<String>> entries =
+                    difference(before, minInSync().afterChange(image, topic.get(), after));
             if (!entries.isEmpty()) {
                 records.add(new MetadataRecord.TopicConfig(topic.get().id(), entries));
             }
@@ -207,6 +212,9 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults, List<Fe
             Map<String, Optional<String>> entries = difference(before, after);
             if (!entries.isEmpty()) {
                 records.add(new MetadataRecord.NodeConfig(node, entries));
+            }
+            if (node.isEmpty() && before.containsKey(MIN_ISR) && !after.containsKey(MIN_ISR)) {
+                records.addAll(MinInSyncDefault.withoutClusterDefault(image));
             }
             return new Ok<>(node);
         });

@@ -92,6 +92,6 @@ public final class MetadataMachine {
             case MetadataCommand.AdoptLogs adopt -> LogAdoption.decide(image, adopt);
             case NameCluster name -> nodes.nameCluster(image, name);
         };
-        return (Decision<A>) decision;
+        return configs.minInSync().afterMoves(image, (Decision<A>) decision);
     }
 }

@@ -14,7 +14,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,22 +41,6 @@ record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             return bad.get();
         }
         return new Ok<>(place(placement, 0, partitions, replicas));
-    }
-
-    /** A topic that gets three replicas by default needs two of them in sync, unless something else is set. */
-    NewTopic withDefaults(MetadataImage image, NewTopic topic) {
-        String minIsr = WeakestSettings.MIN_INSYNC_REPLICAS;
-        if (topic.replicationFactor() != -1
-                || !topic.assignment().isEmpty()
-                || topic.configs().containsKey(minIsr)
-                || defaults.isSet(image, minIsr)
-                || defaults.isSet(image, NodeConfigKeys.DEFAULT_REPLICATION_FACTOR)
-                || defaultOf(image, NodeConfigKeys.DEFAULT_REPLICATION_FACTOR) == 1) {
-            return topic;
-        }
-        Map<String, String> configs = new HashMap<>(topic.configs());
-        configs.put(minIsr, "2");
-        return new NewTopic(topic.name(), topic.id(), topic.partitions(), -1, Map.of(), configs);
     }
 
     /** Returns the replicas of the added partitions, in order. */

@@ -49,7 +49,7 @@ record TopicDecisions(
                         "Topic '" + QuotedText.of(topic.name()) + "' is listed twice",
                         "/name"));
             } else {
-                verdicts.add(create(batch, partitions.withDefaults(image, topic)));
+                verdicts.add(create(batch, topic));
             }
         }
         return new Decision<>(batch.records, verdicts);
@@ -97,19 +97,27 @@ record TopicDecisions(
         return new Decision<>(batch.records, verdicts);
     }
 
-    private Outcome<CreatedTopic> create(Batch batch, NewTopic topic) {
-        Optional<Outcome<CreatedTopic>> badName = nameProblem(batch, topic.name());
+    private Outcome<CreatedTopic> create(Batch batch, NewTopic asked) {
+        Optional<Outcome<CreatedTopic>> badName = nameProblem(batch, asked.name());
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<Outcome.Rejected<?>> badConfig = configs.problem(batch.image, topic);
+        Optional<Outcome.Rejected<?>> badConfig = configs.problem(batch.image, asked);
         if (badConfig.isPresent()) {
             Outcome.Rejected<?> no = badConfig.get();
             return Outcome.rejected(no.fault(), no.detail(), no.pointer());
         }
         Outcome<List<List<Integer>>> placed =
-                partitions.assignNewTopic(batch.image, batch.placement, topic, batch.newPartitions);
+                partitions.assignNewTopic(batch.image, batch.placement, asked, batch.newPartitions);
         return placed.flatMap(assignment -> {
+            int replicas = assignment.getFirst().size();
+            NewTopic topic = new NewTopic(
+                    asked.name(),
+                    asked.id(),
+                    asked.partitions(),
+                    asked.replicationFactor(),
+                    asked.assignment(),
+                    configs.minInSync().complete(batch.image, asked.configs(), replicas));
             int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
             bytes += topic.configs().values().stream()
                     .mapToInt(value -> value.length() * 3 + 64)
@@ -121,7 +129,6 @@ record TopicDecisions(
             batch.add(topic, assignment, partitions);
             configs.features().forEach(feature -> feature.createTopic(batch.image, topic, batch.records));
             Map<String, String> stripped = stripped(topic.configs());
-            int replicas = assignment.getFirst().size();
             return new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
         });
     }

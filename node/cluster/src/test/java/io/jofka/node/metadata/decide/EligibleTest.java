@@ -79,8 +79,8 @@ final class EligibleTest {
 
     @Test
     void nobodyIsEligibleAnyMoreWhenTheDefaultOfAllNodesAsksForFewer() {
-        create(Map.of());
         MachineFixture.accepted(set(false, "", "2"));
+        create(Map.of());
         twoOfThreeDie();
         MachineFixture.accepted(set(false, "", "1"));
         onlyTheLastLeaderMayLeadAgain();

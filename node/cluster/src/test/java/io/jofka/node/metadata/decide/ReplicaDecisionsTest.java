@@ -40,7 +40,7 @@ final class ReplicaDecisionsTest {
 
     @BeforeEach
     void make() {
-        create(Map.of());
+        create(Map.of("min.insync.replicas", "1"));
     }
 
     private void create(Map<String, String> configs) {
@@ -277,7 +277,7 @@ final class ReplicaDecisionsTest {
     void aNodeStartedAnewHandsOverToWhoIsInSync() {
         anew(1, new UUID(5, 1));
         assertThat("its disk has all that was acknowledged", state(), is("leader 2 isr [1, 2, 3] eligible []"));
-        create(Map.of("durability", "replicated"));
+        create(Map.of("durability", "replicated", "min.insync.replicas", "1"));
         anew(1, new UUID(5, 1));
         assertThat("its page cache may be gone", state(), is("leader 2 isr [2, 3] eligible []"));
     }

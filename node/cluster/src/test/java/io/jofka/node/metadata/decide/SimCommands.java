@@ -49,6 +49,13 @@ final class SimCommands {
         kit.create(new NewTopic("strict", kit.freshId(), 4, 3, Map.of(), Map.of(MIN_ISR, "2")));
         kit.create(new NewTopic("paged", kit.freshId(), 3, 3, Map.of(), Map.of("durability", "replicated")));
         kit.create(new NewTopic("__consumer_offsets", kit.freshId(), 3, 3, Map.of(), Map.of(MIN_ISR, "2")));
+        for (String name : List.of("plain", "paged")) {
+            // these follow the defaults of the nodes
+            kit.image
+                    .topic(name)
+                    .ifPresent(topic ->
+                            kit.replay(new MetadataRecord.TopicConfig(topic.id(), Map.of(MIN_ISR, Optional.empty()))));
+        }
         for (int node = 1; node <= NODES; node++) {
             if (random.nextInt(8) == 0) {
                 kit.replay(new MetadataRecord.NodeConfig(

@@ -29,14 +29,17 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
     static void write(Disk disk, Path root, long number, Collection<LogState> states) throws IOException {
         long size = 12;
         for (LogState state : states) {
-            size += state.sizeBytes() + IntegrityState.Stored.BYTES + (long) state.segments().size() * WriteTimes.BYTES;
+            size += state.sizeBytes()
+                    + IntegrityState.Stored.BYTES
+                    + (long) state.segments().size() * WriteTimes.BYTES;
         }
         ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(size));
         content.putLong(number).putInt(states.size());
         states.forEach(state -> state.write(content));
         // last, because the files of earlier versions end before this
         states.forEach(state -> state.integrity().write(content));
-        states.forEach(state -> state.segments().forEach(segment -> segment.written().write(content)));
+        states.forEach(
+                state -> state.segments().forEach(segment -> segment.written().write(content)));
         ChecksummedFile.replace(disk, root.resolve(FILE), KIND, VERSION, content.flip());
     }
 
@@ -50,7 +53,8 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
             for (int i = 0; i < count; i++) {
                 states.add(LogState.read(in));
             }
-            states.replaceAll(read -> in.hasRemaining() ? read.with(read.clean(), IntegrityState.Stored.read(in)) : read);
+            states.replaceAll(
+                    read -> in.hasRemaining() ? read.with(read.clean(), IntegrityState.Stored.read(in)) : read);
             for (LogState read : states) {
                 LogState state = in.hasRemaining() ? read.withWriteTimes(in) : read;
                 logs.put(state.partition(), state);

@@ -263,7 +263,10 @@ final class LogRecovery {
 
     private void add(RecordedSegments.Entry entry, int fileSize) {
         Segment segment = new Segment(
-                paths, entry.baseOffset(), entry.extent(), WriteTimes.at(context.clock().wallMs()));
+                paths,
+                entry.baseOffset(),
+                entry.extent(),
+                WriteTimes.at(context.clock().wallMs()));
         add(segment);
         // the seal of a swap file may have been built from a changed epoch
         epochs = segment.endOffset() > checkpointed ? epochs.with(entry.epochs()) : epochs;

@@ -39,7 +39,8 @@ record LogState(
             List<SegmentState> segments = new ArrayList<>(log.segments().length);
             for (Segment segment : log.segments()) {
                 SegmentExtent extent = segment.extent();
-                segments.add(new SegmentState(segment.baseOffset(), extent.sizeBytes(), extent.maxTimestampMs(), segment.written));
+                segments.add(new SegmentState(
+                        segment.baseOffset(), extent.sizeBytes(), extent.maxTimestampMs(), segment.written));
             }
             // until the damage is repaired, recovery must find it again and not mistake it for a torn tail
             LogInternals.Damage damage = log.damage();
@@ -76,7 +77,8 @@ record LogState(
     LogState withWriteTimes(ByteBuffer in) {
         List<SegmentState> timed = new ArrayList<>(segments.size());
         for (SegmentState segment : segments) {
-            timed.add(new SegmentState(segment.baseOffset, segment.sizeBytes, segment.maxTimestampMs, WriteTimes.read(in)));
+            timed.add(new SegmentState(
+                    segment.baseOffset, segment.sizeBytes, segment.maxTimestampMs, WriteTimes.read(in)));
         }
         return with(clean, integrity, timed);
     }

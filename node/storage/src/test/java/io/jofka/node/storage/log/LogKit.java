@@ -45,7 +45,7 @@ public final class LogKit {
             86_400_000,
             Optional.empty());
 
-    final SimulatedClock clock = new SimulatedClock();
+    public final SimulatedClock clock = new SimulatedClock();
     public final SimulatedDisk disk = new SimulatedDisk(clock::wallMs);
     final List<String> events = new ArrayList<>();
     final List<String> eventDetails = new ArrayList<>();

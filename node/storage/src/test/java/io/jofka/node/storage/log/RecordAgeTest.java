@@ -31,7 +31,19 @@ class RecordAgeTest {
 
     private static LogConfig config(long retentionMs, boolean compact, long minLagMs) {
         return new LogConfig(
-                4096, 2_500, 256, retentionMs, -1, true, compact, 86_400_000, minLagMs, Long.MAX_VALUE, 0, 86_400_000, Optional.empty());
+                4096,
+                2_500,
+                256,
+                retentionMs,
+                -1,
+                true,
+                compact,
+                86_400_000,
+                minLagMs,
+                Long.MAX_VALUE,
+                0,
+                86_400_000,
+                Optional.empty());
     }
 
     private List<String> retainAfter(long ms) {

@@ -50,7 +50,7 @@ class TierSim {
     @Test
     void rarePathsAreReached() {
         PinnedSeeds.assertReach(
-                EnumSet.allOf(TierPath.class), seed -> TierRun.of(seed, TierBug.NONE).reached, 2, 10, 13, 42, 139);
+                EnumSet.allOf(TierPath.class), seed -> TierRun.of(seed, TierBug.NONE).reached, 3, 5, 9, 13, 18, 139);
     }
 
     @ParameterizedTest
@@ -81,6 +81,7 @@ class TierSim {
     void plantedBugIsFound(TierBug bug) {
         long pinned = switch (bug) {
             case LOCAL_START_AS_LOG_START -> 2;
+            case NO_EPOCH_CHECK -> 16;
             default -> 3;
         };
         PinnedSeeds.assertFinds(bug, bug.invariant, seed -> TierRun.of(seed, bug), pinned);

@@ -11,6 +11,8 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.tier.store.SimulatedStore.Operation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RemoteRetentionTest {
     private final UploadFixture tier = new UploadFixture();
@@ -87,10 +89,11 @@ class RemoteRetentionTest {
         assertThat(tier.pointer().logStart(), is(0L));
     }
 
-    @Test
-    void recordsWithoutTimestampsExpireAfterTheirUpload() {
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 5, Long.MAX_VALUE / 2})
+    void recordsExpireByTheirWriteWhateverTheirTimestamps(long timestampMs) {
         tier.configure("retention.ms=86400000");
-        tier.produce(5, -1);
+        tier.produce(5, timestampMs);
         tier.pass(23 * HOUR);
         assertThat(tier.pointer().logStart(), is(0L));
         tier.pass(4 * HOUR);
@@ -100,7 +103,8 @@ class RemoteRetentionTest {
     @Test
     void aBacklogIsSplitSoThatItExpiresInTime() {
         tier.configure("retention.ms=86400000");
-        tier.produce(4, tier.clock.wallMs() - 23 * HOUR);
+        tier.produce(4);
+        tier.clock.advanceMs(23 * HOUR);
         tier.produce(5);
         tier.pass(2 * HOUR);
         assertThat(tier.pointer().logStart(), is(4L));

@@ -60,12 +60,13 @@ final class UploadFixture {
     /** Of {@link #produce}. A block holds two batches, a segment four. */
     static final int BATCH_BYTES = 1_000;
 
-    final SimulatedClock clock = new SimulatedClock();
+    private final LogKit logs = new LogKit();
+    final SimulatedClock clock = logs.clock;
     final Queue<Runnable> tasks = new ArrayDeque<>();
     final SimulatedStore store = new SimulatedStore(tasks::add);
     final MachineFixture cluster = new MachineFixture(new TierRules()).nodes(1);
     final Log log = LogKit.log(
-            new LogKit().open(),
+            logs.open(),
             new LogConfig(
                     4096, 30 * DAY, 256, -1, -1, true, false, DAY, 0, Long.MAX_VALUE, 0.5, DAY, Optional.empty()));
     final List<String> events = new ArrayList<>();
