@@ -1,14 +1,15 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.PrivateFiles;
 import io.jofka.api.TextFiles;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks before the start that the node may use its data folder: later failures name only the path. */
 final class DataDirectory {
@@ -71,21 +72,24 @@ final class DataDirectory {
         }
     }
 
-    /** The metadata has the password hashes of all users. */
+    /**
+     * Restricts the records and the metadata, which has the password hashes. A folder that existed stays as it is: it may be a mount
+     * point, whose group Kubernetes would otherwise restore on all files at each start.
+     */
     static void protect(Path directory) {
-        restrict(directory.resolve("metadata"));
+        Stream.of("metadata", "log")
+                .map(directory::resolve)
+                .filter(Files::exists)
+                .forEach(DataDirectory::restrict);
     }
 
     private static void restrict(Path directory) {
-        try {
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        } catch (IOException | UnsupportedOperationException e) {
+        if (!PrivateFiles.restrict(directory)) {
             System.getLogger(DataDirectory.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
-                            "other users of this machine may be able to read {0}: {1}",
-                            directory,
-                            e.toString());
+                            "Other users of this machine may be able to read {0}, because its mode cannot be set to 700.",
+                            directory);
         }
     }
 }

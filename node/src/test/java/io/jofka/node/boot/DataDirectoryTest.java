@@ -7,6 +7,8 @@ import static org.hamcrest.Matchers.is;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,20 @@ final class DataDirectoryTest {
         assertThat(
                 DataDirectory.fault(data, part -> !part.equals(log)).orElse(""),
                 containsString("permission denied for user " + System.getProperty("user.name") + " in " + log));
+    }
+
+    @Test
+    void recordsAndMetadataOfAnExistingFolderBecomePrivate() throws IOException {
+        for (String part : List.of("log", "metadata", "")) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(directory.resolve(part)), PosixFilePermissions.fromString("rwxrwxr-x"));
+        }
+        DataDirectory.create(directory);
+        DataDirectory.protect(directory);
+        for (String part : List.of("log", "metadata", "")) {
+            String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(part)));
+            assertThat(part, mode, is(part.isEmpty() ? "rwxrwxr-x" : "rwx------"));
+        }
     }
 
     @Test

@@ -63,7 +63,10 @@ public final class Manifests {
         DataObject first = objects.isEmpty() ? DataObject.getDefaultInstance() : objects.getFirst();
         long start = manifest.getLogStart();
         long bytes = objects.stream().mapToLong(DataObject::getBatchBytes).sum();
-        long newestMs = objects.stream().mapToLong(object -> Math.max(object.getMaxTimestamp(), object.getWrittenMs())).max().orElse(0);
+        long newestMs = objects.stream()
+                .mapToLong(object -> Math.max(object.getMaxTimestamp(), object.getWrittenMs()))
+                .max()
+                .orElse(0);
         var summary = new RemoteLog.Summary(
                 start, first.getBatchBytes(), first.getWrittenMs(), newestMs, manifest.getMaxProducerId());
         var ref = new RemoteLog.ManifestRef(version, key, Frame.storedCrc(framed), bytes, lastEpoch(manifest), summary);

@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -41,9 +42,12 @@ public record DirectoryStore(Path root, int pageSize) implements BlockingStore {
                 .resolve(UUID.randomUUID().toString());
         try {
             if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                // the group may be that of the other nodes
+                // a group that may write to the store is that of the other nodes
+                boolean isShared = Files.getPosixFilePermissions(root).contains(PosixFilePermission.GROUP_WRITE);
                 Files.createFile(
-                        part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
+                        part,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString(isShared ? "rw-rw----" : "rw-------")));
             }
             MessageDigest md5 = ObjectStore.Content.digest();
             try (InputStream in = new DigestInputStream(content.source().open(), md5);

@@ -88,8 +88,7 @@ record TierPlan(
     long logStart(Manifest manifest) {
         return firstRetainedOffset(manifest.getObjectsList().stream()
                 .filter(object -> object.getEndOffset() > log.logStart())
-                .map(object ->
-                        new Piece(object.getEndOffset(), object.getBatchBytes(), object.getWrittenMs(), true))
+                .map(object -> new Piece(object.getEndOffset(), object.getBatchBytes(), object.getWrittenMs(), true))
                 .toList());
     }
 

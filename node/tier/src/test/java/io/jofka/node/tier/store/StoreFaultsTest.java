@@ -211,7 +211,8 @@ final class StoreFaultsTest {
     @Test
     void otherUsersCannotReadTheObjectsInAFolder(@TempDir Path root) throws IOException {
         new DirectoryStore(root).put("a/b", ObjectStore.Content.of(new byte[1]));
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a/b"))), endsWith("---"));
+        assertThat(
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a/b"))), endsWith("------"));
     }
 
     @Test
