@@ -1,5 +1,6 @@
 package io.jofka.cli.backup;
 
+import io.jofka.api.PrivateFiles;
 import io.jofka.api.model.BackupContent;
 import io.jofka.sdk.json.Json;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -51,6 +51,8 @@ public final class BackupFolder {
                 throw new IOException(root + " is not empty. Choose a new folder for each backup.");
             }
         }
+        // the files are private even if this fails, as for a mount point of another user
+        var _ = PrivateFiles.restrict(root);
         return new BackupFolder(root);
     }
 
@@ -144,19 +146,16 @@ public final class BackupFolder {
         if (!OBJECT.matcher(key).matches()) {
             throw new IOException("The node sends a file that does not belong to a backup.");
         }
-        Path file = root.resolve(key);
-        Files.createDirectories(file.getParent());
-        // the manifest has the hashes of passwords
-        if (key.endsWith(".metadata")
-                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
+        Files.createDirectories(root.resolve(key).getParent());
         store(key, content);
     }
 
     private void store(String key, byte[] content) throws IOException {
-        try (FileChannel file =
-                FileChannel.open(root.resolve(key), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        Path path = root.resolve(key);
+        if (!Files.exists(path)) {
+            PrivateFiles.createFile(path);
+        }
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(file).write(content);
             file.force(true);
         }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,13 @@ class BackupFolderTest {
             assertThrows(IOException.class, () -> folder.read(key, 0, 1));
             assertThrows(IOException.class, () -> folder.write(key, new byte[1]));
         }
+    }
+
+    @Test
+    void onlyTheOwnerCanReadTheFolder() throws IOException {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root())), is("rwx------"));
+        assertThat(
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(root().resolve(CHUNK))), is("rw-------"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.jofka.streams.run;
 
+import io.jofka.api.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -40,7 +41,8 @@ final class DirectoryLock implements AutoCloseable {
         FileChannel file = null;
         boolean isLocked = false;
         try {
-            Files.createDirectories(known);
+            // state can do without permissions where the file system has none
+            var _ = PrivateFiles.restrict(Files.createDirectories(known));
             file = FileChannel.open(known.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             isLocked = file.tryLock() != null;
             return isLocked ? Optional.of(new DirectoryLock(known, file)) : Optional.empty();
