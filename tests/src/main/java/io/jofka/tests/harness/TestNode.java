@@ -24,6 +24,11 @@ public interface TestNode extends AutoCloseable {
         return new EmbeddedTestNode(options, InstantSource.system());
     }
 
+    /** Starts an embedded node with this source of dates. */
+    static TestNode start(NodeOptions options, InstantSource calendar) {
+        return new EmbeddedTestNode(options, calendar);
+    }
+
     NodeOptions options();
 
     URI rest();

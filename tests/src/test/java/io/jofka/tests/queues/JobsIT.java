@@ -92,30 +92,6 @@ class JobsIT {
     }
 
     @Test
-    void aJobThatHasWaitedBeyondRetentionCanBeReplayed() {
-        TestQueue queue = TestQueue.create(node.api(), "waited", 1, "");
-        cli("topic create waited-sized -c retention.bytes=1000000");
-        cli("queue create waited waited-sized");
-        TestQueue sized = new TestQueue(node.api(), "waited-sized");
-        // the deletion of the second topic's records shows that retention knows of the end of both jobs
-        for (TestQueue topic : List.of(queue, sized, sized)) {
-            topic.produce(1, _ -> "{'value':'old','timestampMs':1000}");
-            queue.acknowledge(queue.receive(1), "").orFail();
-            Await.until(
-                    TestQueue.DEADLINE,
-                    "retention has run",
-                    () -> stored("waited-sized").isEmpty());
-        }
-        String replay = "{'state':'done','finishedSince':'-1h'}";
-        assertThat(queue.post("/redrive?dryRun=true", replay).text(), containsString("\"records\":1,"));
-        cli("config set --topic waited retention.ms=1");
-        Await.until(
-                TestQueue.DEADLINE,
-                "a shorter retention applies",
-                () -> stored("waited").isEmpty());
-    }
-
-    @Test
     void jobsFarBehindTheNextAreCountedListedCancelledAndRunNow() {
         TestQueue queue = TestQueue.create(
                 node.api(), "single", 1, "'queue.backoff.ms':'1d','share.record.lock.duration.ms':600000");

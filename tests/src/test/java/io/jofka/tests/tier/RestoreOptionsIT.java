@@ -160,7 +160,8 @@ class RestoreOptionsIT {
 
     private static void aDryRunAnnouncesRetention() {
         assertThat(
-                restore("--topic orders --as dry --dry-run -c retention.bytes=1").ok(),
+                restore("--topic orders --as dry --dry-run -c retention.bytes=1")
+                        .ok(),
                 stringContainsInOrder(
                         "Would restore", "1 topic with 3 records", "retention of topic dry will delete up to 3"));
         assertThat(node.api().get("/topics/dry").status(), is(404));

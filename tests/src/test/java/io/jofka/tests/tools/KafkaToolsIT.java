@@ -108,7 +108,7 @@ class KafkaToolsIT {
         assertThat(
                 described.getFirst(),
                 allOf(
-                        containsString("PartitionCount: 2\tReplicationFactor: 3\tConfigs: retention.ms=60000"),
+                        matchesPattern(".*PartitionCount: 2\tReplicationFactor: 3\tConfigs: .*retention.ms=60000.*"),
                         containsString("TopicId: ")));
         assertThat(described.get(1), matchesPattern("\tTopic: orders\tPartition: 0\tLeader: [123]\tReplicas: .*"));
         tools.run("kafka-topics --alter --topic orders --partitions 4");

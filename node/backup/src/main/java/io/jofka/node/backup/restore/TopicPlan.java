@@ -172,7 +172,8 @@ record TopicPlan(
         long nowMs = plan.input().cluster().wallMs();
         List<DataObject> objects = old.getObjectsList().stream()
                 .takeWhile(object -> !plan.findings().missingKeys().contains(ObjectKey.of(old, object)))
-                .map(object -> object.toBuilder().clearFolder().setWrittenMs(nowMs).build())
+                .map(object ->
+                        object.toBuilder().clearFolder().setWrittenMs(nowMs).build())
                 .toList();
         if (objects.isEmpty()) {
             return List.of();
@@ -191,7 +192,8 @@ record TopicPlan(
                 .build();
         long version = objects.stream().mapToLong(DataObject::getVersion).max().orElseThrow() + 1;
         // the manifest of an earlier attempt has another time, and its pointer may still be committed
-        String key = new ObjectKey(directory, version, epoch - 1, id().getMostSignificantBits() ^ nowMs, true).toString();
+        String key =
+                new ObjectKey(directory, version, epoch - 1, id().getMostSignificantBits() ^ nowMs, true).toString();
         byte[] framed = Frame.MANIFEST.encode(manifest);
         manifests.accept(key, framed);
         return List.of(

@@ -18,6 +18,7 @@ import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.decide.MinInSyncDefault;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -238,12 +239,14 @@ final class TopicPlanner {
         boolean isTiered = TierTables.activation(input.savedImage(), saved.id()).isPresent()
                 && TierTables.generation(own).isPresent()
                 && !request.isForLaterRecords();
+        int replicas =
+                existing.map(one -> one.partitions().getFirst().target().size()).orElseGet(() -> replicas(saved, name));
         TopicPlan topic = new TopicPlan(
                 saved,
                 target,
-                configs.of(saved, target, isTiered),
+                new MinInSyncDefault(input.configs()).complete(own, configs.of(saved, target, isTiered), replicas),
                 logs,
-                existing.map(one -> one.partitions().getFirst().target().size()).orElseGet(() -> replicas(saved, name)),
+                replicas,
                 isTiered,
                 target.action() == TopicPlan.Action.CONTINUE ? earlierGap(target.id(), logs.getFirst()) : gap);
         configs.validate(topic);
