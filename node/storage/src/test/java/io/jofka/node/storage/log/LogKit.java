@@ -45,11 +45,16 @@ public final class LogKit {
             86_400_000,
             Optional.empty());
 
-    final SimulatedClock clock = new SimulatedClock();
+    public final SimulatedClock clock = new SimulatedClock();
     public final SimulatedDisk disk = new SimulatedDisk(clock::wallMs);
     final List<String> events = new ArrayList<>();
     final List<String> eventDetails = new ArrayList<>();
     public StorageConfig config = StorageConfig.simulated();
+
+    /** Sets the time of the next writes. */
+    public void setWallMs(long wallMs) {
+        clock.jumpWallMs(wallMs - clock.wallMs());
+    }
 
     public LogDirectory open() {
         return open(disk);
@@ -113,13 +118,17 @@ public final class LogKit {
     }
 
     public static void append(Log log, ByteBuffer... batches) {
+        appendWithAge(log, 0, batches);
+    }
+
+    static void appendWithAge(Log log, long ageMs, ByteBuffer... batches) {
         List<BatchHeader> headers = new ArrayList<>();
         for (ByteBuffer batch : batches) {
             for (BatchReader reader : BatchSequence.of(batch, InflationLimits.defaults())) {
                 headers.add(reader.header());
             }
         }
-        log.append(batches, headers);
+        log.append(batches, headers, ageMs);
     }
 
     /** Appends one batch at the log's end. */
