@@ -4542,7 +4542,7 @@ components:
       properties:
         cursor: {type: string, maxLength: 65536}
         to: {type: string, maxLength: 64, description: "earliest, latest, an offset or a time (RFC 3339)"}
-        partitions: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: Defaults to all partitions of the member}
+        partitions: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: Defaults to all partitions of the member}
     # -------------------------------------------------------------- queues
     QueueSpec:
       type: object
@@ -5068,7 +5068,7 @@ components:
       type: object
       description: What a backup into a folder has
       properties:
-        topics: {type: array, items: {type: string}, description: "Only these, with the groups and queues that read them; * stands for any text"}
+        topics: {type: array, minItems: 1, items: {type: string}, description: "Only these, with the groups and queues that read them; * stands for any text"}
         withoutAccess: {type: boolean, description: "Leave out users, ACLs and quotas"}
     BackupTransferSpec:
       type: object
@@ -5106,7 +5106,7 @@ components:
       example: {at: "2026-03-01T12:00:00Z"}
     BackupRestoreSpec:
       type: object
-      description: What to restore. Without topics, queues, groups and access, it is the whole cluster. `configs` replace those of the topics
+      description: What to restore. Without topics, queues, groups and access, it is the whole cluster; a selection of only empty lists is rejected. `configs` replace those of the topics
       properties:
         backup: {$ref: '#/components/schemas/BackupChoice'}
         topics: {type: array, items: {type: string}, description: "Only these, into a cluster that may be in use; * stands for any text"}

@@ -13,6 +13,8 @@ additionalProperties:
   hideGenerationTimestamp: true
   # absent means null in this document, so that the library of that name is not needed
   openApiNullable: false
+  # a list that was not set is left out, since an empty one selects nothing
+  containerDefaultToNull: true
   useJakartaEe: true
   # one argument with named members in place of up to twenty
   useSingleRequestParameter: true

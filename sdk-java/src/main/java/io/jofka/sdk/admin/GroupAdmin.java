@@ -86,9 +86,16 @@ public final class GroupAdmin {
         return calls.change(OffsetResetResult.class, "PATCH", path("/groups/{}/offsets?dryRun=true", group), reset);
     }
 
-    /** Deletes the committed offsets of these topics, or of all topics if the list is empty. */
+    /** Deletes the committed offsets of all topics. */
+    public void deleteOffsets(String group) {
+        calls.change("DELETE", path(OFFSETS, group), null);
+    }
+
+    /** Deletes the committed offsets of these topics. An empty list deletes nothing. */
     public void deleteOffsets(String group, List<String> topics) {
         String only = topics.stream().map(HttpRequest::encoded).collect(Collectors.joining(","));
-        calls.change("DELETE", path(OFFSETS, group) + (only.isEmpty() ? "" : "?topics=" + only), null);
+        if (!only.isEmpty()) {
+            calls.change("DELETE", path(OFFSETS, group) + "?topics=" + only, null);
+        }
     }
 }

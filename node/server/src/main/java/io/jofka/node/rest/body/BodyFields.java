@@ -54,4 +54,12 @@ public final class BodyFields {
         }
         return given;
     }
+
+    /** For a member without which a request applies to everything. An empty list is rejected, so that it cannot mean the same. */
+    public static <T> List<T> selection(String name, @Nullable List<T> given, int max) {
+        if (given != null && given.isEmpty()) {
+            throw invalid("/" + name, "The list is empty. To select everything, leave it out or set it to null.");
+        }
+        return list(name, given, max);
+    }
 }

@@ -28,7 +28,7 @@ record SeekBody(
 
     /** Returns the partitions, or throws a problem. */
     List<TopicPartitions> checkedPartitions(int max) {
-        List<TopicPartitions> topics = BodyFields.list("partitions", partitions, max);
+        List<TopicPartitions> topics = BodyFields.selection("partitions", partitions, max);
         for (int i = 0; i < topics.size(); i++) {
             String of = "partitions/" + i + "/partitions";
             if (BodyFields.list(of, topics.get(i).partitions(), max).isEmpty()) {
