@@ -28,6 +28,7 @@ import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Groups of all protocols and their committed offsets, over REST and the Kafka protocol. */
 public final class Groups implements NodeFeature {
@@ -131,6 +132,11 @@ public final class Groups implements NodeFeature {
     /** Reserves the names of these groups, and lets Kafka's clients list and delete them. */
     public void shareNamesWith(OtherGroups others) {
         coordination.shareNamesWith(others);
+    }
+
+    /** The consumers of these groups get a retriable error instead of starting without their offsets. */
+    public void holdBackConsumersOf(Predicate<String> groupsBeingRestored) {
+        coordination.holdBackConsumersOf(groupsBeingRestored);
     }
 
     public ConsumerGroups coordinators() {

@@ -21,6 +21,7 @@ import io.jofka.node.groups.message.GroupResponse.Listing;
 import io.jofka.node.shard.ShardMachine;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** This node's access to all groups of the cluster, and its part in coordinating them. Thread-safe. */
 public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
@@ -28,6 +29,7 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
     private final ShardClient<GroupRequest<?>> client;
     private final ShardRouter<GroupRequest<?>> router;
     private volatile OtherGroups others = OtherGroups.NONE;
+    private volatile Predicate<String> isBeingRestored = _ -> false;
 
     /** @param expectedBrokers see {@link io.jofka.node.broker.InternalTopic} */
     public GroupCoordination(
@@ -72,6 +74,22 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
         others = groups;
     }
 
+    public void holdBackConsumersOf(Predicate<String> groupsBeingRestored) {
+        isBeingRestored = groupsBeingRestored;
+    }
+
+    /** A consumer joins or, if it assigns its partitions itself, asks for their stable offsets. */
+    private static boolean startsConsumer(GroupRequest<?> request) {
+        return switch (request) {
+            case GroupRequest.JoinGroup _ -> true;
+            case GroupRequest.ConsumerHeartbeat heartbeat -> heartbeat.epoch() == GroupRequest.ConsumerHeartbeat.JOIN;
+            case GroupRequest.StreamsHeartbeat heartbeat -> heartbeat.epoch() == GroupRequest.ConsumerHeartbeat.JOIN;
+            case GroupRequest.FetchOffsets fetch ->
+                fetch.partitions().isPresent() && fetch.whilePending() != GroupRequest.WhilePending.IGNORE;
+            case GroupRequest<?> _ -> false;
+        };
+    }
+
     @Override
     public OtherGroups others() {
         return others;
@@ -88,6 +106,11 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
         if (others.has(request.group())) {
             return CompletableFuture.completedFuture(Outcome.rejected(
                     Fault.GROUP_ID_NOT_FOUND, "Group " + request.group() + " is a queue, not a consumer group."));
+        }
+        if (startsConsumer(request) && isBeingRestored.test(request.group())) {
+            return CompletableFuture.completedFuture(Outcome.rejected(
+                    Fault.COORDINATOR_LOAD_IN_PROGRESS,
+                    "The offsets of the group are being restored. If that was interrupted, repeat the restore."));
         }
         return router.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
     }
