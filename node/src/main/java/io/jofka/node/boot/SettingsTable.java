@@ -194,8 +194,8 @@ final class SettingsTable {
             text(
                     "jofka.rest.allowed-hosts",
                     "",
-                    "Names accepted in the Host header in addition to the node's own, separated by commas. Empty with a"
-                            + " bind address other than loopback: all names."),
+                    "Names accepted in the Host header in addition to the node's own, separated by commas. See"
+                            + " docs/operate/browsers.md for those that need no entry."),
             text(
                     "jofka.rest.allowed-origins",
                     "",

@@ -89,6 +89,7 @@ final class Main {
             paramLabel = "ADDRESS",
             defaultValue = "${env:JOFKA_SERVER:-}",
             description = "REST address of a node, or several separated by commas; any available node is used. "
+                    + "With a login or --cacert, an address without http:// uses https. "
                     + "Default: the environment variable JOFKA_SERVER, or http://localhost:8080.")
     private String server = "";
 
@@ -97,7 +98,7 @@ final class Main {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             defaultValue = "${env:JOFKA_CACERT:-}",
-            description = "Certificate authorities to trust, in PEM; addresses without http:// then use https."
+            description = "Certificate authorities to trust, in PEM."
                     + " Default: the environment variable JOFKA_CACERT, or the authorities of the JVM.")
     private String authorities = "";
 
