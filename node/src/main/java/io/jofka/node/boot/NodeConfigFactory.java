@@ -16,7 +16,6 @@ import io.jofka.node.rest.transport.TransportConfig;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.storage.StorageConfig;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -216,16 +215,8 @@ final class NodeConfigFactory {
 
     /** @param advertisedHost host at which clients reach this node */
     static RestConfig rest(Settings settings, String advertisedHost) {
-        Set<String> named = list(settings.text("jofka.rest.allowed-hosts"));
-        Set<String> hosts = new HashSet<>();
-        if (loopback(settings) || !named.isEmpty()) {
-            hosts.addAll(named);
-            hosts.addAll(RestConfig.loopbackHosts());
-            hosts.add(settings.text("server.address").toLowerCase(Locale.ROOT));
-            hosts.add(advertisedHost.toLowerCase(Locale.ROOT));
-        }
         return new RestConfig(
-                hosts,
+                HostNames.allowed(settings, advertisedHost, list(settings.text("jofka.rest.allowed-hosts"))),
                 allowedOrigins(settings),
                 AccessSettings.trustedProxies(settings),
                 RestConfig.defaults().metadataWaitMs());

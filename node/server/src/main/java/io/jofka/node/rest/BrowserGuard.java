@@ -15,15 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Prevents pages of other sites, open in a browser on this machine or network, from using the node. Programs are not
- * affected: they send neither a foreign {@code Host} nor an {@code Origin}.
+ * Prevents pages of other sites, open in a browser on this machine or network, from using the node.
  * <ul>
- * <li>Host: if {@code allowedHosts} is not empty (the default on a loopback bind), {@code Host} must be one of them or
- *     the address at which the request arrived. Otherwise an attacker's name that resolves to 127.0.0.1 (DNS rebinding)
- *     would be same-origin.
+ * <li>Host: it must be one of the {@link AllowedHosts}, or the address at which the request arrived.
  * <li>Origin: a request that changes something and carries an {@code Origin} must come from the node's own pages or
  *     from one of {@code allowedOrigins}. Otherwise any page could post records (CSRF). The browser itself blocks
  *     reads, unless {@link CorsFilter} permits them.
@@ -40,16 +36,13 @@ public final class BrowserGuard implements Filter {
     private static final Pattern HOST = Pattern.compile("(?i)\\bhost=\"?([^\";,\\s]+)");
     private static final int MAX_PROXIES = 16;
 
-    private final Set<String> allowedHosts;
+    private final AllowedHosts allowedHosts;
     private final Set<String> allowedOrigins;
     private final ProblemWriter problems;
 
-    /**
-     * @param allowedHosts host names; the port is ignored, and empty allows all
-     * @param allowedOrigins origins as browsers send them, for example {@code https://console.example.com}
-     */
-    public BrowserGuard(Set<String> allowedHosts, Set<String> allowedOrigins, ProblemWriter problems) {
-        this.allowedHosts = allowedHosts.stream().map(BrowserGuard::host).collect(Collectors.toUnmodifiableSet());
+    /** @param allowedOrigins origins as browsers send them, for example {@code https://console.example.com} */
+    public BrowserGuard(AllowedHosts allowedHosts, Set<String> allowedOrigins, ProblemWriter problems) {
+        this.allowedHosts = allowedHosts;
         this.allowedOrigins = Set.copyOf(allowedOrigins);
         this.problems = problems;
     }
@@ -59,8 +52,8 @@ public final class BrowserGuard implements Filter {
         String authority = request.authority();
         if (!isAllowedHost(request, host(authority))) {
             String detail =
-                    "Host '" + Parameters.abbreviate(authority) + "' is not an allowed name of this node. If a proxy"
-                            + " forwards it, add it to the setting jofka.rest.allowed-hosts.";
+                    "Host '" + Parameters.abbreviate(authority) + "' is not an allowed name of this node. If it is"
+                            + " yours, add it to the setting jofka.rest.allowed-hosts.";
             problems.reject(request, response, Problem.of(Fault.FORBIDDEN, detail));
         } else if (isMutating(request.prologue().method()) && isCrossOrigin(request, authority)) {
             String detail =
@@ -73,8 +66,7 @@ public final class BrowserGuard implements Filter {
     }
 
     private boolean isAllowedHost(RoutingRequest request, String host) {
-        return allowedHosts.isEmpty()
-                || allowedHosts.contains(host)
+        return allowedHosts.contains(host)
                 || host.replace("[", "")
                         .replace("]", "")
                         .equals(request.localPeer().host());

@@ -7,22 +7,19 @@ import java.util.Set;
 /**
  * Settings that apply to the whole REST edge.
  *
- * @param allowedHosts host names accepted in the {@code Host} header, lower case, without port; empty allows all. On a
- *     loopback bind: {@link #loopbackHosts} and the advertised name
  * @param allowedOrigins origins of other sites whose pages may read and make changes, as browsers send them; empty by default
  * @param trustedProxies whose {@code X-Forwarded-For} names the client
  * @param metadataWaitMs maximum time a request with {@code Jofka-Min-Metadata-Index} may wait, 0 to 60,000
  */
 public record RestConfig(
-        Set<String> allowedHosts, Set<String> allowedOrigins, List<AddressRange> trustedProxies, int metadataWaitMs) {
+        AllowedHosts allowedHosts, Set<String> allowedOrigins, List<AddressRange> trustedProxies, int metadataWaitMs) {
     public RestConfig {
-        allowedHosts = Set.copyOf(allowedHosts);
         allowedOrigins = Set.copyOf(allowedOrigins);
     }
 
     /** Defaults for a loopback listener. */
     public static RestConfig defaults() {
-        return new RestConfig(loopbackHosts(), Set.of(), List.of(), 5_000);
+        return new RestConfig(new AllowedHosts(loopbackHosts(), AllowedHosts.Others.NONE), Set.of(), List.of(), 5_000);
     }
 
     /** The names by which this machine reaches itself. */
