@@ -201,7 +201,7 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
             Optional<String> wrong =
                     (ofTopic ? TopicConfigKeys.table() : NodeConfigKeys.table()).problem(op.key(), op.value());
             if (wrong.isPresent()) {
-                return no(Fault.INVALID_CONFIG, wrong.get() + ".", "/" + op.key());
+                return no(Fault.INVALID_CONFIG, wrong.get() + ".", "/configs/" + op.key());
             }
             configs.put(op.key(), op.value());
         }

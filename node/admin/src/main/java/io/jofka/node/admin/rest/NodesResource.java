@@ -277,9 +277,7 @@ public final class NodesResource {
         }
         ConfigChange change = new ConfigChange(Resource.NODE, name, ConfigText.ops(patch.configs()), Optional.empty());
         long index = changes.await(
-                        platform.metadata().topics().alterConfigs(List.of(change), dryRun, timeoutMs),
-                        timeoutMs,
-                        "/configs")
+                        platform.metadata().topics().alterConfigs(List.of(change), dryRun, timeoutMs), timeoutMs, "")
                 .index();
         return dryRun
                 ? Response.ok(page(name).withEffect(RetentionPreview.ofNode(platform, name, patch.configs())))

@@ -50,7 +50,7 @@ final class TopicChange {
 
     void check() {
         if (!configs.isEmpty()) {
-            changes.await(admin.alterConfigs(configs, true, timeoutMs), timeoutMs, "/configs");
+            changes.await(admin.alterConfigs(configs, true, timeoutMs), timeoutMs, "");
         }
         if (!growths.isEmpty()) {
             changes.await(admin.createPartitions(growths, true, timeoutMs), timeoutMs, "");
@@ -64,7 +64,7 @@ final class TopicChange {
             CallerAccess.current().requireQuota(QuotaKey.CONTROLLER_MUTATION_RATE);
         }
         if (!configs.isEmpty()) {
-            index = changes.await(admin.alterConfigs(configs, false, timeoutMs), timeoutMs, "/configs")
+            index = changes.await(admin.alterConfigs(configs, false, timeoutMs), timeoutMs, "")
                     .index();
         }
         if (!growths.isEmpty()) {
