@@ -153,15 +153,15 @@ final class RestoreCommand implements Callable<Integer> {
                 "--offset-gap must be between 0 and " + MAX_GAP);
         BackupRestoreSpec spec = new BackupRestoreSpec(
                 new BackupChoice(isFolder ? null : from, generation, at),
-                isFolder && !isCluster && !hasSelection ? List.of("*") : topics,
+                isFolder && !isCluster && !hasSelection ? List.of("*") : topics.isEmpty() ? null : topics,
                 newName,
                 configs,
                 withoutGroups,
                 offsetGap,
                 acceptsLoss,
                 isForLaterRecords,
-                queues,
-                groups,
+                queues.isEmpty() ? null : queues,
+                groups.isEmpty() ? null : groups,
                 withAccess,
                 prefix,
                 replicas,

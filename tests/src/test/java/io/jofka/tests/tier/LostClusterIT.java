@@ -218,6 +218,11 @@ class LostClusterIT {
                         .post("/topics/mails/records?timeoutMs=2000", json("{'records':[{'value':'early'}]}"))
                         .text(),
                 containsString("is being restored"));
+        assertThat(
+                node.api()
+                        .put("/groups/billing/members/early", json("{'topics':['orders']}"))
+                        .text(),
+                containsString("are being restored"));
         Files.write(chunk, intact);
         restore(node, "").orFail();
         assertThat(get(node, "/topics/mails/records?from=earliest").findValuesAsText("value"), contains("local"));

@@ -117,6 +117,47 @@ class TopicRestoreIT {
         assertThat(cli("consume stock --end --format value").ok(), is("v\n"));
     }
 
+    private static String join(String group, String topic) {
+        return node.api()
+                .put("/groups/" + group + "/members/early", "{\"topics\":[\"" + topic + "\"]}")
+                .text();
+    }
+
+    @Test
+    void aConsumerWaitsUntilItsOffsetsAreRestoredOrTheTopicIsGivenUp() throws IOException {
+        run("topic create bills");
+        produce("bills");
+        run("group reset payer --topic bills --to latest", "backup DIR/bills --topic bills", "topic delete bills");
+        Path chunk;
+        try (Stream<Path> files = Files.walk(folder.resolve("bills"))) {
+            chunk = files.filter(file -> file.toString().contains("/chunks/"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        byte[] intact = Files.readAllBytes(chunk);
+        Files.write(chunk, new byte[intact.length]);
+
+        assertThat(cli("restore DIR/bills").failed(1), containsString("The restore is unfinished"));
+        assertThat(join("payer", "bills"), containsString("COORDINATOR_LOAD_IN_PROGRESS"));
+        assertThat(join("bystander", "bills"), containsString("cursor"));
+
+        run("topic delete bills", "topic create other-bills");
+        assertThat(join("payer", "other-bills"), containsString("cursor"));
+        node.api().delete("/groups/payer/members/early").orFail();
+
+        Files.write(chunk, intact);
+        run("restore DIR/bills");
+        assertThat(join("payer", "bills"), containsString("cursor"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"topics", "queues", "groups"})
+    void anEmptySelectionIsNotTheWholeCluster(String member) {
+        assertThat(
+                node.api().post("/backups/restore", "{\"" + member + "\":[]}").text(),
+                allOf(containsString("The list is empty"), containsString("/" + member)));
+    }
+
     @Test
     void aUrlIsNotTakenForTheFolderOfABackup() {
         assertThat(cli("backup file:DIR/store").failed(2), containsString("is a URL"));

@@ -3,6 +3,7 @@ package io.jofka.node.backup;
 import io.jofka.node.backup.folder.Transfers;
 import io.jofka.node.backup.machine.RestoreDecisions;
 import io.jofka.node.backup.restore.BackupCatalog;
+import io.jofka.node.backup.restore.HeldGroups;
 import io.jofka.node.backup.restore.RestoreSources;
 import io.jofka.node.backup.restore.Restores;
 import io.jofka.node.backup.restore.SourceCopies;
@@ -81,6 +82,7 @@ public final class BackupFeature implements NodeFeature {
         tier.share(sharing(cluster, catalog.sources()));
         Restores restores = new Restores(catalog, tier.store().leased(), queues.scheduleImports()::restore);
         context.broker().addAppendCheck(restores::rejection);
+        context.feature(Groups.class).holdBackConsumersOf(group -> HeldGroups.isHeld(cluster.currentImage(), group));
         context.extensions()
                 .provide(Backups.class, backups)
                 .provide(BackupCatalog.class, catalog)

@@ -70,10 +70,7 @@ record GroupPlan(
             }
             OffsetPlan plan = compare(input, name, positions, own.get(name));
             if (plan.has("group-has-members")) {
-                String stop = "Group " + name + " has members, so its offsets cannot be set. Stop them";
-                throw request.restoresTopics()
-                        ? BackupContext.rejection(stop + ", or leave out the groups.", "withoutGroups")
-                        : BackupContext.rejection(stop + ", and repeat the restore.");
+                throw hasMembers(request, name);
             }
             var written = plan.commits().stream().map(NewOffset::partition).collect(Collectors.toSet());
             List<Position> changed = positions.stream()
@@ -91,6 +88,34 @@ record GroupPlan(
             groups.add(new GroupPlan(name, positions, changed, restarted, configs));
         });
         return List.copyOf(groups);
+    }
+
+    static List<GroupResponse.Listed> ownGroups(RestoreInput input) {
+        return input.cluster()
+                .withRetries(
+                        BackupContext.TIMEOUT_MS,
+                        () -> new GroupCalls(input.cluster().groups())
+                                .list(new GroupRequest.ListGroups(Set.of(), Set.of())));
+    }
+
+    /** Throws a problem if one of the groups that get offsets has members. */
+    static void requireNoMembers(RestoreInput input, List<GroupPlan> groups) {
+        Set<String> names = groups.stream()
+                .filter(group -> !group.changed().isEmpty())
+                .map(GroupPlan::name)
+                .collect(Collectors.toSet());
+        for (GroupResponse.Listed own : names.isEmpty() ? List.<GroupResponse.Listed>of() : ownGroups(input)) {
+            if (names.contains(own.group()) && own.state() != GroupState.EMPTY) {
+                throw hasMembers(input.request(), own.group());
+            }
+        }
+    }
+
+    private static ProblemException hasMembers(RestoreRequest request, String group) {
+        String stop = "Group " + group + " has members, so its offsets cannot be set. Stop them";
+        return request.restoresTopics()
+                ? BackupContext.rejection(stop + ", or leave out the groups.", "withoutGroups")
+                : BackupContext.rejection(stop + ", and repeat the restore.");
     }
 
     /** A consumer that came too early to a restored topic may have skipped records, so only its offsets in other topics are its own. */

@@ -14,9 +14,7 @@ import io.jofka.node.backup.proto.SavedLog;
 import io.jofka.node.backup.save.BackupContents;
 import io.jofka.node.backup.save.BackupContext;
 import io.jofka.node.common.Invariant;
-import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupResponse;
-import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.rest.CallerAccess;
@@ -86,11 +84,7 @@ record RestorePlan(
         } else if (isDone) {
             notes.add(Finding.note("restored-before", "", "This backup was restored before; nothing has changed now."));
         }
-        List<GroupResponse.Listed> ownGroups = input.cluster()
-                .withRetries(
-                        BackupContext.TIMEOUT_MS,
-                        () -> new GroupCalls(input.cluster().groups())
-                                .list(new GroupRequest.ListGroups(Set.of(), Set.of())));
+        List<GroupResponse.Listed> ownGroups = GroupPlan.ownGroups(input);
         Readers readers = new Readers(
                 isDone ? List.of() : GroupPlan.of(input, topics, ownGroups, notes),
                 isDone ? List.of() : new QueuePlanner(input, topics, ownGroups, notes).plan(),

@@ -49,6 +49,12 @@ public record RestoreRequest(
                     "Restore topics, queues and groups one after the other. Topics come with their groups and queues.");
         }
         Kind kind = named.keySet().stream().findFirst().orElse(hasAccess ? Kind.ACCESS : Kind.CLUSTER);
+        if (kind == Kind.CLUSTER) {
+            // beside a selection, empty lists do no harm, and generated clients send them
+            var _ = BodyFields.selection("topics", spec.topics(), MAX_PATTERNS);
+            var _ = BodyFields.selection("queues", spec.queues(), MAX_PATTERNS);
+            var _ = BodyFields.selection("groups", spec.groups(), MAX_PATTERNS);
+        }
         RestoreRequest request =
                 new RestoreRequest(spec, isDryRun, kind, named.getOrDefault(kind, List.of()), hasAccess);
         request.validate();

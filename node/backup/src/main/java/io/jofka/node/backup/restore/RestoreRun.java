@@ -95,12 +95,14 @@ final class RestoreRun {
             commit(List.of(cluster.producerIdReservation(input.savedImage().nextProducerId())));
         }
         commit(queues.stream().map(QueuePlan::pause).toList());
+        commit(HeldGroups.holds(plan));
         if (!topics.isEmpty()) {
             restoreRecords(topics);
         }
         plan.keys().filter(_ -> !input.backup().getLacksKeys()).ifPresent(keys -> restoreKeys(keys, topics));
         commit(topics.stream().map(topic -> List.of(topic.types())).toList());
         plan.readers().groups().forEach(group -> group.apply(input));
+        commit(HeldGroups.releases(plan));
         queues.forEach(queue -> notes.addAll(queue.apply(input, schedules)));
         commit(Stream.concat(
                         queues.stream().map(QueuePlan::completion),
@@ -133,6 +135,8 @@ final class RestoreRun {
                                                 .put(key, ObjectStore.Content.of(bytes))
                                                 .join())))
                 .toList());
+        // from here on no consumer can join, and one that has joined since the plan has had nothing to read
+        GroupPlan.requireNoMembers(input, plan.readers().groups());
         List<LogRestore> logs = topics.stream()
                 .flatMap(topic -> topic.logs().stream().map(log -> new LogRestore(cluster, input.source(), topic, log)))
                 .toList();
