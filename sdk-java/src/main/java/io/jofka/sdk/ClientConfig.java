@@ -38,8 +38,8 @@ public record ClientConfig(
     }
 
     /**
-     * Creates the default settings for these addresses, for example {@code http://localhost:8080}. The {@code http://}
-     * is optional, and one string may list several addresses separated by commas.
+     * Creates the default settings for these addresses, for example {@code http://localhost:8080}. The scheme is
+     * {@linkplain #nodes optional}, and one string may list several addresses separated by commas.
      */
     public static ClientConfig of(String... addresses) {
         List<URI> nodes = new ArrayList<>();
@@ -66,6 +66,20 @@ public record ClientConfig(
      */
     public static ClientConfig profile(String name) {
         return Profile.read(name).config();
+    }
+
+    /** An address that was given without a scheme has {@code https} if there are credentials or settings for TLS, and otherwise {@code http}. */
+    @Override
+    public List<URI> nodes() {
+        boolean isSecure = tls.isPresent() || !credentials.equals(Credentials.none());
+        return nodes.stream()
+                .map(node -> NodeAddress.withScheme(node, isSecure))
+                .toList();
+    }
+
+    /** Replaces the addresses, which have the same form as for {@link #of}. */
+    public ClientConfig at(String... addresses) {
+        return new ClientConfig(of(addresses).nodes, credentials, tls, connectTimeout, timeout, metrics);
     }
 
     public ClientConfig credentials(Credentials caller) {

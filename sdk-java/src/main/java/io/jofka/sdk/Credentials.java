@@ -10,11 +10,14 @@ import java.util.function.Supplier;
  * of {@link ClientConfig#tls}.
  */
 public interface Credentials {
+    /** No login. */
+    Credentials NONE = () -> "";
+
     /** Returns the value of the header, or an empty string to send none. Called for each request, from many threads. If it throws, the request is repeated as if no node had been reachable. */
     String authorization();
 
     static Credentials none() {
-        return () -> "";
+        return NONE;
     }
 
     static Credentials basic(String user, String password) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,12 +109,8 @@ public record Profile(
 
     /** The settings of a client with this profile. */
     public ClientConfig config() {
-        String[] addresses = Arrays.stream(server.isEmpty() ? new String[] {"localhost:8080"} : server.split(",", -1))
-                .map(String::strip)
-                .map(address ->
-                        address.contains("://") || address.isEmpty() || !usesTls() ? address : "https://" + address)
-                .toArray(String[]::new);
-        ClientConfig config = ClientConfig.of(addresses).credentials(credentials());
+        String local = usesTls() ? "https://localhost:8080" : "http://localhost:8080";
+        ClientConfig config = ClientConfig.of(server.isEmpty() ? local : server).credentials(credentials());
         return usesTls() ? config.tls(TlsFiles.context(ca, certificate)) : config;
     }
 

@@ -39,10 +39,23 @@ final class ProfileTest {
                 "password-file=password",
                 "");
         ClientConfig config = config(text);
-        assertThat(config.nodes(), is(List.of(URI.create("http://node1:8080"), URI.create("http://node2:8080"))));
+        assertThat(config.nodes(), is(List.of(URI.create("https://node1:8080"), URI.create("https://node2:8080"))));
         assertThat(
                 config.credentials().authorization(),
                 is(Credentials.basic("ann", "secret, =x").authorization()));
+    }
+
+    @Test
+    void credentialsGoWithoutTlsOnlyToAnAddressThatSaysSo() throws IOException {
+        ClientConfig anonymous = ClientConfig.of("a:1,http://b:2");
+        List<URI> secure = List.of(URI.create("https://a:1"), URI.create("http://b:2"));
+
+        assertThat(anonymous.credentials(Credentials.none()).nodes().getFirst(), is(URI.create("http://a:1")));
+        assertThat(anonymous.credentials(Credentials.basic("ann", "secret")).nodes(), is(secure));
+        assertThat(anonymous.credentials(() -> "Custom secret").nodes(), is(secure));
+        assertThat(config("server=a:1,http://b:2\ntoken-file=token").nodes(), is(secure));
+        assertThat(config("token-file=token").at("a:1", "http://b:2").nodes(), is(secure));
+        assertThat(config("token-file=token").nodes(), is(List.of(URI.create("http://localhost:8080"))));
     }
 
     @Test

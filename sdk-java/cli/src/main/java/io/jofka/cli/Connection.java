@@ -3,6 +3,7 @@ package io.jofka.cli;
 import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.Profile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
@@ -34,7 +35,9 @@ record Connection(String server, String authorities, String user, Optional<Path>
             }
         }
         boolean plain = config.nodes().stream().noneMatch(node -> "https".equals(node.getScheme()));
-        return plain ? config.tls(emptyTrustContext()) : config;
+        // with a context, addresses without a scheme would mean HTTPS
+        String[] addresses = config.nodes().stream().map(URI::toString).toArray(String[]::new);
+        return plain ? config.at(addresses).tls(emptyTrustContext()) : config;
     }
 
     /**

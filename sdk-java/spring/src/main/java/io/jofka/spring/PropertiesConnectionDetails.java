@@ -32,9 +32,7 @@ final class PropertiesConnectionDetails implements JofkaConnectionDetails {
         List<String> servers = properties.server();
         if (servers != null) {
             Assert.state(!servers.isEmpty(), "The property jofka.server is empty.");
-            ClientConfig addressed =
-                    ClientConfig.of(servers.toArray(String[]::new)).credentials(config.credentials());
-            config = config.tls().map(addressed::tls).orElse(addressed);
+            config = config.at(servers.toArray(String[]::new));
         }
         return withLogin(withTls(config));
     }

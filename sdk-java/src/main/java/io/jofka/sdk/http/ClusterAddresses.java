@@ -145,12 +145,13 @@ final class ClusterAddresses {
         cluster = new Cluster(cluster.id(), cluster.metadataIndex(), Map.copyOf(byId));
     }
 
-    /** Empty if the host is not valid in a URI, for example because of an underscore. */
+    /** Empty if the host is not valid in a URI, for example because of an underscore. It is never less secure than a given address. */
     private Optional<URI> address(Endpoint endpoint) {
         String host = endpoint.host();
         String written = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
+        boolean isSecure = given.stream().anyMatch(address -> "https".equals(address.getScheme()));
         try {
-            return Optional.of(new URI(given.getFirst().getScheme() + "://" + written + ":" + endpoint.port()))
+            return Optional.of(new URI((isSecure ? "https://" : "http://") + written + ":" + endpoint.port()))
                     .filter(address -> address.getHost() != null);
         } catch (URISyntaxException e) {
             return Optional.empty();

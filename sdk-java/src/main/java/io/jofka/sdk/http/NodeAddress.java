@@ -15,10 +15,10 @@ public final class NodeAddress {
 
     private NodeAddress() {}
 
-    /** The scheme is optional. Throws {@link IllegalArgumentException} with the reason. */
+    /** An address without a scheme gets none; see {@link #withScheme}. Throws {@link IllegalArgumentException} with the reason. */
     public static URI parse(String text) {
         try {
-            return normalize(new URI(text.contains("://") ? text : "http://" + text));
+            return normalize(new URI(text.contains("://") ? text : "//" + text));
         } catch (URISyntaxException e) {
             throw invalid(text, "it is not a URL");
         }
@@ -26,8 +26,8 @@ public final class NodeAddress {
 
     /** Returns the address without a slash or one of the node's own paths at its end. */
     public static URI normalize(URI node) {
-        String scheme = String.valueOf(node.getScheme()).toLowerCase(Locale.ROOT);
-        if (!scheme.equals("http") && !scheme.equals("https")) {
+        String scheme = node.getScheme() == null ? "" : node.getScheme().toLowerCase(Locale.ROOT) + ":";
+        if (!scheme.matches("(https?:)?")) {
             throw invalid(node.toString(), "this client uses the REST port, with http or https");
         }
         if (node.getRawQuery() != null || node.getRawFragment() != null) {
@@ -36,8 +36,13 @@ public final class NodeAddress {
         if (port(node) > MAX_PORT) {
             throw invalid(node.toString(), "its port is too large");
         }
-        return URI.create(scheme + "://" + node.getRawAuthority()
+        return URI.create(scheme + "//" + node.getRawAuthority()
                 + PAGE.matcher(node.getRawPath()).replaceFirst(""));
+    }
+
+    /** Adds the scheme if the address has none. */
+    public static URI withScheme(URI node, boolean isSecure) {
+        return node.getScheme() == null ? URI.create((isSecure ? "https:" : "http:") + node) : node;
     }
 
     public static String host(URI node) {
@@ -60,7 +65,7 @@ public final class NodeAddress {
 
     private static IllegalArgumentException invalid(String text, String reason) {
         int at = text.lastIndexOf('@');
-        return new IllegalArgumentException("'" + (at < 0 ? text : "..." + text.substring(at))
+        return new IllegalArgumentException("'" + (at < 0 ? text.replaceFirst("^//", "") : "..." + text.substring(at))
                 + "' is not a node address such as http://localhost:8080: "
                 + (at < 0 ? reason : "give the user and the password separately"));
     }

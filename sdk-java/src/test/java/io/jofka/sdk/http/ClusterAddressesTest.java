@@ -59,12 +59,16 @@ class ClusterAddressesTest {
     }
 
     private void advertise(String... hosts) throws IOException {
+        advertise(addresses, hosts);
+    }
+
+    private static void advertise(ClusterAddresses to, String... hosts) throws IOException {
         String nodes = IntStream.range(0, hosts.length)
                 .mapToObj(i -> "{\"id\":%d,\"endpoints\":[{\"listener\":\"rest\",\"host\":\"%s\",\"port\":8080}]}"
                         .formatted(i + 1, hosts[i]))
                 .collect(Collectors.joining(",", "{\"items\":[", "]}"));
-        addresses.onResponse(GIVEN, from("ours/1", 0));
-        addresses.setNodes(Json.read(nodes.getBytes(StandardCharsets.UTF_8), NodePage.class)
+        to.onResponse(GIVEN, from("ours/1", 0));
+        to.setNodes(Json.read(nodes.getBytes(StandardCharsets.UTF_8), NodePage.class)
                 .items());
     }
 
@@ -99,6 +103,17 @@ class ClusterAddressesTest {
         assertThat(probed(2), is(GIVEN));
         addresses.onNoResponse(GIVEN);
         assertThat(addresses.any(), is(GIVEN));
+    }
+
+    @Test
+    void anAdvertisedAddressHasTlsIfAnyGivenOneHas() throws IOException {
+        URI secure = URI.create("https://n2:8080");
+        network.putAll(Map.of(SECOND, "ours/2", secure, "ours/2"));
+        var mixed = new ClusterAddresses(
+                new Network(), List.of(GIVEN, URI.create("https://n1:8080")), Runnable::run, () -> nanos);
+        advertise(mixed, "n1", "n2");
+
+        assertThat(mixed.of(2), is(secure));
     }
 
     @Test

@@ -18,7 +18,7 @@ class NodeAddressTest {
         "http://[::1]:1/console/, http://[::1]:1"
     })
     void addressesAsPeopleCopyThemAreAccepted(String given, String expected) {
-        assertThat(NodeAddress.parse(given).toString(), is(expected));
+        assertThat(NodeAddress.withScheme(NodeAddress.parse(given), false).toString(), is(expected));
     }
 
     @ParameterizedTest
