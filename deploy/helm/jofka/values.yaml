@@ -1,7 +1,7 @@
 # The values of the chart. docs/operate/kubernetes.md shows the tasks; the folder examples has two complete files.
 
 # The id of the cluster, which never changes. Empty: the first installation generates one and keeps it in the ConfigMap
-# NAME-cluster. Set it if you render the chart without a cluster, as Argo CD does, or create the certificates yourself.
+# NAME-cluster. It is required if you render the chart without a cluster, as Argo CD does, or create the certificates yourself.
 clusterId: ""
 
 image:
@@ -12,6 +12,8 @@ image:
 
 # The number of nodes. All are brokers.
 replicas: 3
+# To lower replicas, decommission the nodes with the highest ids, and list their ids here.
+decommissioned: []
 # How many of the first nodes are controllers too: 1, 3 or 5. 0: three, or one if there are fewer nodes.
 controllers: 0
 
@@ -27,6 +29,7 @@ storage:
   className: ""
 
 # Settings of all nodes by their full keys, such as "log.retention.ms: 30d" (docs/reference/config.md).
+# They go into a ConfigMap, so keys and passwords are rejected: give those in env, with a secretKeyRef.
 settings: {}
 # Further variables of the nodes, as in a container.
 env: []

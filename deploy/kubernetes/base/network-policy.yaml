@@ -13,6 +13,7 @@ spec:
     - ports:
         - {port: rest}
         - {port: kafka}
+      from: [{"podSelector":{}}]
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: "jofka"}

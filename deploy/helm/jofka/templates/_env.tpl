@@ -52,6 +52,9 @@
 - {name: JOFKA_KAFKA_OUTSIDE, value: {{ printf "%s:%d" .kafkaHost (int .kafkaPort) | quote }}}
 {{- end }}
 {{- end }}
+{{- if and .Values.outside.restHost (not (include "jofka.tls" .)) (not (hasKey .Values.settings "jofka.rest.allowed-hosts")) }}
+- {name: JOFKA_REST_ALLOWED_HOSTS, value: {{ quote .Values.outside.restHost }}}
+{{- end }}
 {{- range $key, $value := pick .Values.objectStore "url" "endpoint" "region" }}
 {{- if $value }}
 - {name: JOFKA_TIER_{{ upper $key }}, value: {{ quote $value }}}

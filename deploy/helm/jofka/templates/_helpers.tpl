@@ -48,6 +48,11 @@ everybody, so only the new ones have the second label.
 {{- end }}
 {{- end }}
 
+{{/* Empty if the chart is rendered without a cluster: only then does a list lack even its kind. */}}
+{{- define "jofka.isConnected" -}}
+{{ if lookup "v1" "ConfigMap" .Release.Namespace "" }}yes{{ end }}
+{{- end }}
+
 {{/* The id of the cluster: the stored one, the given one, or a new one. All calls of one rendering return the same. */}}
 {{- define "jofka.clusterId" -}}
 {{- if not (hasKey .Values "chosenClusterId") }}
@@ -60,9 +65,10 @@ everybody, so only the new ones have the second label.
     {{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" .Release.Name) }}
       {{- fail "The volumes of a cluster exist. Set clusterId to its id, which is jofka if you have not chosen one, or delete the volume claims" }}
     {{- end }}
-    {{- /* a list is empty only if the chart is rendered without a cluster, which could not keep a generated id */}}
-    {{- $isConnected := lookup "v1" "ConfigMap" .Release.Namespace "" }}
-    {{- if and .Values.security.enabled (not (and .Values.certManager.enabled $isConnected)) }}
+    {{- if not (include "jofka.isConnected" .) }}
+      {{- fail "Set clusterId, since a chart that is rendered without a cluster cannot keep a generated id. An existing installation has its id in the ConfigMap NAME-cluster" }}
+    {{- end }}
+    {{- if and .Values.security.enabled (not .Values.certManager.enabled) }}
       {{- fail "Set clusterId, since the certificate for the connections between nodes must name it" }}
     {{- end }}
   {{- end }}

@@ -21,6 +21,18 @@
 {{- if and (ge $running 3) (lt (int $values.replicas) 3) (not $values.controllers) }}
   {{- fail "With fewer than three nodes, the controllers would lose their majority. First remove the others as docs/operate/controllers.md shows, and then set controllers=1" }}
 {{- end }}
+{{- $decommissioned := list }}
+{{- range $values.decommissioned }}
+  {{- if lt (int .) (int $values.replicas) }}
+    {{- fail (printf "Node %d would run, so remove it from decommissioned" (int .)) }}
+  {{- end }}
+  {{- $decommissioned = append $decommissioned (int .) }}
+{{- end }}
+{{- range untilStep (int $values.replicas) $running 1 }}
+  {{- if not (has . $decommissioned) }}
+    {{- fail (printf "%d nodes run, and replicas=%d would stop node %d with its partitions. Keep the number, or decommission that node and add its id to decommissioned" $running (int $values.replicas) .) }}
+  {{- end }}
+{{- end }}
 {{- if and (or $values.outside.kafkaHost $values.outside.restHost) (not (include "jofka.logins" .)) (not $values.exposeWithoutLogins) }}
   {{- fail "Without logins, everybody who reaches a load balancer may read and delete everything. Set security.enabled=true, or exposeWithoutLogins=true" }}
 {{- end }}
@@ -44,6 +56,9 @@
 {{- end }}
 {{- range $key, $_ := $values.settings }}
   {{- $variable := regexReplaceAll "[.-]" $key "_" | upper }}
+  {{- if regexMatch "(ACCESS_KEY|SECRET_KEY|SECRET|TOKEN|PASSWORD|JAAS_CONFIG)$" $variable }}
+    {{- fail (printf "The setting %s is a secret, which does not belong in a ConfigMap. Put it into a Secret, and set %s in env with a secretKeyRef" $key $variable) }}
+  {{- end }}
   {{- if or (has $variable $variables) (regexMatch "^(SERVER_(PORT|ADDRESS)|JOFKA_(DATA_DIR|KAFKA_PORT|PEER_PORT|SECURITY_MODE|TLS_DIR|PEER_TLS))$" $variable) }}
     {{- fail (printf "The chart decides the setting %s. Remove it from settings; values.yaml shows what you can change" $key) }}
   {{- end }}

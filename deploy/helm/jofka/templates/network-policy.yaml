@@ -27,13 +27,24 @@ spec:
       ports:
         - {port: peer}
         - {port: peer-bulk}
-    {{- if and $clients .Values.monitoring.enabled }}
+{{- if and $clients .Values.monitoring.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ .Release.Name }}-monitoring
+  labels: {{ $selector }}
+spec:
+  podSelector:
+    matchLabels: {{ $selector }}
+  policyTypes: [Ingress]
+  ingress:
     - from:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: {{ quote .Values.monitoring.namespace }}}
       ports:
         - {port: rest}
-    {{- end }}
+{{- end }}
 {{- if and (ne (include "jofka.exposed" .) $selector) (not .Values.networkPolicy.clients) }}
 ---
 # Everybody reaches the pods that require a login.

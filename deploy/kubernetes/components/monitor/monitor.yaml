@@ -1,4 +1,24 @@
 # Rendered from deploy/helm/jofka; do not edit.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: jofka-monitoring
+  labels:
+    app.kubernetes.io/name: jofka
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: jofka
+  policyTypes:
+    - Ingress
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: rest
+---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

@@ -9,6 +9,8 @@ spec:
         - port: rest
         - port: kafka
         - port: kafka-outside
+      from:
+        - podSelector: {}
     - from:
         - podSelector:
             matchLabels:

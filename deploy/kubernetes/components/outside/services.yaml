@@ -11,6 +11,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: jofka
+    jofka.io/logins: required
     statefulset.kubernetes.io/pod-name: jofka-0
   ports:
     - name: kafka-outside
@@ -29,6 +30,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: jofka
+    jofka.io/logins: required
     statefulset.kubernetes.io/pod-name: jofka-1
   ports:
     - name: kafka-outside
@@ -47,6 +49,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: jofka
+    jofka.io/logins: required
     statefulset.kubernetes.io/pod-name: jofka-2
   ports:
     - name: kafka-outside

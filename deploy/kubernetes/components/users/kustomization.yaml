@@ -3,5 +3,7 @@
 # For a new cluster, also give jofka-users the key "protect-typed-topics" with the value true: producers then cannot change schemas.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+resources:
+  - network-policy.yaml
 patches:
   - path: patch.yaml

@@ -5,6 +5,9 @@ metadata:
   name: jofka
 spec:
   template:
+    metadata:
+      labels:
+        jofka.io/logins: required
     spec:
       containers:
         - name: node

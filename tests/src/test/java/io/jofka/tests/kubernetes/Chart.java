@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 /** Renders the Helm chart without a cluster. */
 public final class Chart {
     static final Path FOLDER = Folders.root().resolve("deploy/helm/jofka");
+
+    /** Values with an id, without which the chart needs a cluster. */
+    static final Path ID = Folders.root().resolve("tests/src/test/resources/cluster-id.yaml");
+
     static final Duration DEADLINE = Duration.ofMinutes(2);
 
     static final YAMLMapper YAML = YAMLMapper.builder()
@@ -39,11 +43,11 @@ public final class Chart {
                 DEADLINE, Stream.concat(Stream.of(program), arguments.stream()).toList());
     }
 
-    /** @param options of {@code helm template}, for the release {@code jofka} */
+    /** @param options of {@code helm template}, for the release {@code jofka}; they may replace its id */
     static Commands.Result template(Collection<String> options) {
         return run(
                 "helm",
-                Stream.concat(Stream.of("template", "jofka", FOLDER.toString()), options.stream())
+                Stream.concat(Stream.of("template", "jofka", FOLDER.toString(), "--values=" + ID), options.stream())
                         .toList());
     }
 

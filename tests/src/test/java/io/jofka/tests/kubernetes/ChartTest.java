@@ -40,7 +40,12 @@ class ChartTest {
     void theLinterFindsNothing(String values) {
         Commands.Result linted = Chart.run(
                 "helm",
-                List.of("lint", "--strict", Chart.FOLDER.toString(), "--values=" + Chart.FOLDER.resolve(values)));
+                List.of(
+                        "lint",
+                        "--strict",
+                        Chart.FOLDER.toString(),
+                        "--values=" + Chart.ID,
+                        "--values=" + Chart.FOLDER.resolve(values)));
 
         assertThat(linted.orFail() + linted.err(), not(containsString("Fail")));
     }
@@ -50,8 +55,10 @@ class ChartTest {
         replica=3                                            | replica
         controllers=2                                        | controllers
         controllers=5                                        | 5 controllers need as many replicas
-        security.enabled=true                                | Set clusterId
-        security.enabled=true,certManager.enabled=true       | Set clusterId
+        clusterId=                                           | Set clusterId
+        decommissioned={2}                                   | Node 2 would run
+        settings.jofka\\.backup\\.secret-key=k           | JOFKA_BACKUP_SECRET_KEY in env
+        settings.jofka\\.tier\\.session-token=t          | is a secret
         certManager.enabled=true                             | has no effect
         outside.kafkaHost=kafka-{node}.example.org           | Without logins
         outside.kafkaHost=k.example.org,exposeWithoutLogins=true | needs {node}
@@ -91,13 +98,20 @@ class ChartTest {
     }
 
     @Test
-    void eachInstallationGetsItsOwnId() {
-        JsonNode first = object(Chart.render(List.of()), "ConfigMap/jofka-cluster");
-        JsonNode second = object(Chart.render(List.of()), "ConfigMap/jofka-cluster");
+    void aSecondRenderingCannotReplaceTheId() {
+        JsonNode id = object(Chart.render(List.of()), "ConfigMap/jofka-cluster");
 
-        assertThat(first.path("data"), not(second.path("data")));
-        assertThat(
-                "a second rendering cannot replace it", first.path("immutable").asBoolean(), is(true));
+        assertThat(id.at("/data/id").asText(), is("rendered"));
+        assertThat(id.path("immutable").asBoolean(), is(true));
+    }
+
+    @Test
+    void nodesWithoutTlsAcceptTheNameOfTheirLoadBalancer() {
+        JsonNode nodes = object(
+                Chart.render(List.of("--set=outside.restHost=jofka.example.org,exposeWithoutLogins=true")),
+                "StatefulSet/jofka");
+
+        assertThat(nodes.toString(), containsString("ALLOWED_HOSTS\",\"value\":\"jofka.example.org\""));
     }
 
     @Test

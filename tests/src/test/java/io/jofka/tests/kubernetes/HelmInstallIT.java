@@ -93,6 +93,7 @@ class HelmInstallIT {
                 .put("claimName", "data-events-0");
         String create = "kubectl create --dry-run=server -f - -n " + namespace;
         server.run(pod.toString(), create).orFail();
+        run("helm get hooks events -n " + namespace + " | " + create);
         pod.withObject("/spec/securityContext").put("runAsUser", 0);
         assertThat(server.run(pod.toString(), create).err(), containsString("violates PodSecurity"));
     }
@@ -119,6 +120,16 @@ class HelmInstallIT {
         assertThat(
                 rejection("helm upgrade jofka \"$CHART\" -n standby --set replicas=1"),
                 containsString("lose their majority"));
+    }
+
+    @Test
+    void onlyDecommissionedNodesAreRemoved() {
+        String upgrade = "helm upgrade --install jofka \"$CHART\" --create-namespace -n grown --set replicas=";
+        run(upgrade + "3 && " + upgrade + "5");
+
+        assertThat(rejection(upgrade + "3 --set 'decommissioned={4}'"), containsString("would stop node 3"));
+        assertThat(run("helm get hooks jofka --revision 1 -n grown"), containsString("hosts jofka-3.jofka-nodes"));
+        run(upgrade + "3 --set 'decommissioned={3,4}'");
     }
 
     @Test

@@ -30,7 +30,7 @@ class KustomizeTest {
 
     /** The chart's values for each folder. */
     private static final Map<String, String> VALUES = Map.of(
-            "base", "clusterId=jofka,exposeWithoutLogins=true",
+            "base", "clusterId=jofka",
             "small", "replicas=1",
             "components/tls", "tls.enabled=true",
             "components/users", "security.enabled=true",
@@ -78,7 +78,7 @@ class KustomizeTest {
         "small, base",
         "components/tls, base",
         "components/users, components/tls",
-        "components/outside, base",
+        "components/outside, components/users",
         "components/monitor, base",
         "components/openshift, base"
     })
@@ -95,7 +95,11 @@ class KustomizeTest {
             }
         }
 
-        String file = folder.equals("components/monitor") ? "monitor.yaml" : "services.yaml";
+        String file = switch (folder) {
+            case "components/monitor" -> "monitor.yaml";
+            case "components/users" -> "network-policy.yaml";
+            default -> "services.yaml";
+        };
         assertRendered(FOLDER.resolve(folder).resolve(file), resources.toString());
         assertRendered(FOLDER.resolve(folder).resolve("patch.yaml"), patches.toString());
     }
@@ -118,6 +122,18 @@ class KustomizeTest {
                     .forEach(reference -> assertThat(variable.toString(), earlier, hasItem(reference.group(1))));
             earlier.add(variable.path("name").asText());
         }
+    }
+
+    @Test
+    void loadBalancersLeadToNoNodeWithoutLogins(@TempDir Path scratch) throws IOException {
+        Map<String, JsonNode> built = kustomize(scratch, "base", List.of("components/outside"), "");
+
+        assertThat(
+                variables(built).toString(),
+                containsString("{\"name\":\"JOFKA_SECURITY_ALLOW_ANONYMOUS\",\"value\":\"false\"}"));
+        assertThat(
+                Objects.requireNonNull(built.get("Service/jofka-outside-0")).findValuesAsText("jofka.io/logins"),
+                is(List.of("required")));
     }
 
     @Test
