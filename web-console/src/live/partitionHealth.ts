@@ -3,9 +3,12 @@ import type { MetricSample } from './feed';
 
 type Counts = Pick<MetricSample, 'controller' | 'offline' | 'underReplicated'>;
 
-/** The state of the partitions in a few words. Only a controller records failures, so without one the counts may be out of date. */
+/** Only a controller records failures, so without one, leaders and in-sync replicas may be out of date. */
+export const isStateKnown = ({ controller }: { controller?: number }) => controller !== undefined;
+
+/** The state of the partitions in a few words. */
 export function partitionHealth({ controller, offline, underReplicated }: Counts): { bad: boolean; more: string } {
-  if (controller === undefined) {
+  if (!isStateKnown({ controller })) {
     return { bad: true, more: 'state unknown' };
   }
   if (offline > 0) {

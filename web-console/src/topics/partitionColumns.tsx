@@ -4,6 +4,7 @@ import type { Column } from '../ui/columns';
 import { bytes, groupDigits } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { ReplicaChips } from './ReplicaChips';
+import { WhileKnown } from './WhileKnown';
 
 type Partition = Schema['Partition'];
 
@@ -85,18 +86,21 @@ export function partitionColumns(
       title: 'State',
       width: 'minmax(96px, 1fr)',
       order: (row) => (row.leader === undefined ? 0 : row.isr.length - row.replicas.length),
-      cell: (row) =>
-        row.leader === undefined ? (
-          <Pill tone="down">No leader</Pill>
-        ) : row.isr.length < row.replicas.length ? (
-          <Pill tone="warning">{row.replicas.length - row.isr.length} lagging</Pill>
-        ) : waiting.has(row.partition) ? (
-          <Pill tone="warning" title="Readers of committed records wait for an open transaction">
-            Waiting
-          </Pill>
-        ) : (
-          <Pill tone="ok">In sync</Pill>
-        ),
+      cell: (row) => (
+        <WhileKnown>
+          {row.leader === undefined ? (
+            <Pill tone="down">No leader</Pill>
+          ) : row.isr.length < row.replicas.length ? (
+            <Pill tone="warning">{row.replicas.length - row.isr.length} lagging</Pill>
+          ) : waiting.has(row.partition) ? (
+            <Pill tone="warning" title="Readers of committed records wait for an open transaction">
+              Waiting
+            </Pill>
+          ) : (
+            <Pill tone="ok">In sync</Pill>
+          )}
+        </WhileKnown>
+      ),
     },
     { id: 'replicas', title: 'Replicas', width: 'minmax(150px, 2fr)', cell: (row) => <ReplicaChips partition={row} /> },
     {

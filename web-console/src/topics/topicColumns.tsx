@@ -7,6 +7,7 @@ import { bytes, groupDigits, plural, abbreviate } from '../ui/numbers';
 import type { Column } from '../ui/columns';
 import { Pill } from '../ui/Pill';
 import { Unknown } from '../ui/Unknown';
+import { WhileKnown } from './WhileKnown';
 
 type Topic = Schema['Topic'];
 
@@ -143,6 +144,14 @@ function SingleReplica({ topic }: { topic: string }) {
 }
 
 export function TopicHealth({ topic }: { topic: Topic }) {
+  return (
+    <WhileKnown>
+      <RecordedHealth topic={topic} />
+    </WhileKnown>
+  );
+}
+
+function RecordedHealth({ topic }: { topic: Topic }) {
   if (topic.offlinePartitions > 0) {
     return <Pill tone="down">{topic.offlinePartitions} offline</Pill>;
   }
