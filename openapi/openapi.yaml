@@ -5068,7 +5068,7 @@ components:
       type: object
       description: What a backup into a folder has
       properties:
-        topics: {type: array, minItems: 1, items: {type: string}, description: "Only these, with the groups and queues that read them; * stands for any text"}
+        topics: {type: array, items: {type: string}, description: "Only these, with the groups and queues that read them; * stands for any text"}
         withoutAccess: {type: boolean, description: "Leave out users, ACLs and quotas"}
     BackupTransferSpec:
       type: object

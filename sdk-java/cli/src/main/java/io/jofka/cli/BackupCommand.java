@@ -71,8 +71,7 @@ final class BackupCommand implements Callable<Integer> {
         BackupContent saved;
         try (Progress progress = main.progress()) {
             BackupTransfer started = backups.startTransfer(
-                    new BackupTransferSpec(new FolderBackupSpec(topics.isEmpty() ? null : topics, withoutAccess), null),
-                    false);
+                    new BackupTransferSpec(new FolderBackupSpec(topics, withoutAccess), null), false);
             saved = Objects.requireNonNull(
                     new FolderTransfer(backups, files, bytes -> progress.show(NumberFormat.of(bytes, "byte")))
                             .run(started)

@@ -44,7 +44,7 @@ public final class FolderBackup {
     public FolderBackup(Cuts cuts, FolderBackupSpec spec) {
         this.cuts = cuts;
         this.cluster = cuts.cluster();
-        this.patterns = BodyFields.selection("backup/topics", spec.topics(), MAX_PATTERNS);
+        this.patterns = BodyFields.list("backup/topics", spec.topics(), MAX_PATTERNS);
         this.hasAccess = patterns.isEmpty() && !Boolean.TRUE.equals(spec.withoutAccess());
         MetadataImage image = cluster.latestImage();
         List<String> topics = BackupContext.topics(image).stream()
