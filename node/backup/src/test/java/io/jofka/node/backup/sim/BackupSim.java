@@ -246,7 +246,7 @@ class BackupSim {
                         "an interrupted restore",
                         "a copied object"),
                 seed -> run(seed, BackupBug.NONE),
-                2,
+                1,
                 4,
                 16);
     }
