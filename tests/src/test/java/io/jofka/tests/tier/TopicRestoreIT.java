@@ -95,6 +95,16 @@ class TopicRestoreIT {
         assertThat(cli("consume " + topic + " --end --format value").ok(), is("v\n"));
     }
 
+    private static void replaceInChunks(String directory, String text, String replacement) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve(directory))) {
+            for (Path chunk :
+                    files.filter(file -> file.toString().contains("/chunks/")).toList()) {
+                String bytes = Files.readString(chunk, StandardCharsets.ISO_8859_1);
+                Files.writeString(chunk, bytes.replace(text, replacement), StandardCharsets.ISO_8859_1);
+            }
+        }
+    }
+
     @Test
     void aDamagedFileStopsOnlyTheRestoreOfItsTopic() throws IOException {
         run("topic create mails", "topic create stock");
@@ -103,13 +113,7 @@ class TopicRestoreIT {
                 .orFail();
         produce("stock");
         run("backup DIR/cut --topic mails --topic stock", "topic delete mails", "topic delete stock");
-        try (Stream<Path> files = Files.walk(folder.resolve("cut"))) {
-            for (Path chunk :
-                    files.filter(file -> file.toString().contains("/chunks/")).toList()) {
-                String bytes = Files.readString(chunk, StandardCharsets.ISO_8859_1);
-                Files.writeString(chunk, bytes.replace("long text", "long test"), StandardCharsets.ISO_8859_1);
-            }
-        }
+        replaceInChunks("cut", "long text", "long test");
         assertThat(
                 cli("restore DIR/cut --topic mails").failed(1),
                 containsString("mails-0: Offsets 0 to 0 are unreadable"));
@@ -126,18 +130,14 @@ class TopicRestoreIT {
     @Test
     void aConsumerWaitsUntilItsOffsetsAreRestoredOrTheTopicIsGivenUp() throws IOException {
         run("topic create bills");
-        produce("bills");
-        run("group reset payer --topic bills --to latest", "backup DIR/bills --topic bills", "topic delete bills");
-        Path chunk;
-        try (Stream<Path> files = Files.walk(folder.resolve("bills"))) {
-            chunk = files.filter(file -> file.toString().contains("/chunks/"))
-                    .findFirst()
-                    .orElseThrow();
-        }
-        byte[] intact = Files.readAllBytes(chunk);
-        Files.write(chunk, new byte[intact.length]);
+        node.api()
+                .post("/topics/bills/records", "{\"records\":[{\"value\":\"paid bill\"}]}")
+                .orFail();
+        run("group reset payer --topic bills --to latest", "backup", "topic delete bills");
+        replaceInChunks("store", "paid bill", "paid bull");
+        String restore = "restore file:DIR/store --topic bills";
 
-        assertThat(cli("restore DIR/bills").failed(1), containsString("The restore is unfinished"));
+        assertThat(cli(restore).failed(1), containsString("The restore is unfinished"));
         assertThat(join("payer", "bills"), containsString("COORDINATOR_LOAD_IN_PROGRESS"));
         assertThat(join("bystander", "bills"), containsString("cursor"));
 
@@ -145,8 +145,8 @@ class TopicRestoreIT {
         assertThat(join("payer", "other-bills"), containsString("cursor"));
         node.api().delete("/groups/payer/members/early").orFail();
 
-        Files.write(chunk, intact);
-        run("restore DIR/bills");
+        replaceInChunks("store", "paid bull", "paid bill");
+        run(restore);
         assertThat(join("payer", "bills"), containsString("cursor"));
     }
 
