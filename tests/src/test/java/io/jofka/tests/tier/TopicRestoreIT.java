@@ -137,7 +137,7 @@ class TopicRestoreIT {
         replaceInChunks("store", "paid bill", "paid bull");
         String restore = "restore file:DIR/store --topic bills";
 
-        assertThat(cli(restore).failed(1), containsString("The restore is unfinished"));
+        assertThat(cli(restore).failed(4), containsString("The restore is unfinished"));
         assertThat(join("payer", "bills"), containsString("COORDINATOR_LOAD_IN_PROGRESS"));
         assertThat(join("bystander", "bills"), containsString("cursor"));
 
