@@ -4546,7 +4546,7 @@ components:
       properties:
         cursor: {type: string, maxLength: 65536}
         to: {type: string, maxLength: 64, description: "earliest, latest, an offset or a time (RFC 3339)"}
-        partitions: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: Defaults to all partitions of the member}
+        partitions: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: Defaults to all partitions of the member}
     # -------------------------------------------------------------- queues
     QueueSpec:
       type: object
@@ -5110,7 +5110,7 @@ components:
       example: {at: "2026-03-01T12:00:00Z"}
     BackupRestoreSpec:
       type: object
-      description: What to restore. Without topics, queues, groups and access, it is the whole cluster. `configs` replace those of the topics
+      description: What to restore. Without topics, queues, groups and access, it is the whole cluster; a selection of only empty lists is rejected. `configs` replace those of the topics
       properties:
         backup: {$ref: '#/components/schemas/BackupChoice'}
         topics: {type: array, items: {type: string}, description: "Only these, into a cluster that may be in use; * stands for any text"}
