@@ -17,4 +17,5 @@ public record LinkPatch(
         @Nullable Boolean registry,
         @Nullable Long bytesPerSecond,
         @Nullable String purpose,
-        @Nullable List<String> exclude) {}
+        @Nullable List<String> exclude,
+        @Nullable Boolean acls) {}

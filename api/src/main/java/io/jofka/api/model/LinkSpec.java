@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param name also names the file with the connection to the source, NAME.properties in jofka.links.dir
  * @param topics * stands for any text
  * @param groups whose offsets are copied; by default all
- * @param registry copy all schemas of the registry that the file names
+ * @param registry copy all schemas of the registry that the file names; by default if it names one, and the source does not copy schemas from here
  * @param acls copy all ACLs of the source
  * @param adopt also follow topics that have records here; they become read-only
  * @param bytesPerSecond what each broker may copy; by default, or with 0, there is no limit

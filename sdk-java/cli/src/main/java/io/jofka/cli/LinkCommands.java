@@ -36,7 +36,7 @@ final class LinkCommands {
     private static final String RATE = "Bytes that each broker may copy in a second, such as 50MiB; 0 for no limit.";
 
     private static final String PURPOSE =
-            "A standby follows all changes of ACLs and schemas. A migration holds some back after its first promotion.";
+            "A standby copies queues, and follows all changes of ACLs and schemas. A migration holds some back after its first promotion.";
     private static final String EXCLUDE = "Topics to leave out, as for --topics.";
 
     @SuppressWarnings("NullAway.Init")
@@ -47,8 +47,10 @@ final class LinkCommands {
     static final class NewLink {
         @Option(
                 names = "--registry",
-                description = "Copy all schemas of the registry that the file names in schema.registry.url.")
-        boolean registry;
+                negatable = true,
+                description = "Whether to copy all schemas. Default: if the file has schema.registry.url.")
+        @Nullable
+        Boolean registry;
 
         @Option(names = "--acls", description = "Copy all ACLs of the source.")
         boolean acls;
@@ -83,6 +85,21 @@ final class LinkCommands {
 
         @Option(names = "--dry-run", description = "Show what would be copied and what not, and change nothing.")
         boolean dryRun;
+    }
+
+    /** What a link copies besides topics and offsets. */
+    static final class Extras {
+        @Option(
+                names = "--registry",
+                arity = "1",
+                paramLabel = "true|false",
+                description = "Whether schemas are copied.")
+        @Nullable
+        Boolean registry;
+
+        @Option(names = "--acls", arity = "1", paramLabel = "true|false", description = "Whether ACLs are copied.")
+        @Nullable
+        Boolean acls;
     }
 
     @Command(description = "Create a link. Every broker needs the file NAME.properties in jofka.links.dir.")
@@ -152,35 +169,33 @@ final class LinkCommands {
             @Option(names = "--groups", paramLabel = "NAMES", split = ",", description = GROUPS) @Nullable
                     List<String> groups,
             @Option(names = "--rate", paramLabel = "SIZE", description = RATE) @Nullable String rate,
-            @Option(
-                            names = "--registry",
-                            arity = "1",
-                            paramLabel = "true|false",
-                            description = "Whether schemas are copied.")
-                    @Nullable
-                    Boolean registry,
+            @Mixin Extras extras,
             @Option(names = "--purpose", paramLabel = "migration|standby", description = PURPOSE) @Nullable
                     String purpose,
             @Option(names = "--exclude", paramLabel = "NAMES", split = ",", description = EXCLUDE + " '' for none.")
                     @Nullable
                     List<String> exclude) {
         Usage.rejectIf(
-                Stream.of(topics, groups, rate, registry, purpose, exclude).allMatch(Objects::isNull),
+                Stream.of(topics, groups, rate, extras.registry, extras.acls, purpose, exclude)
+                        .allMatch(Objects::isNull),
                 "give at least one option");
         List<String> excluded = exclude == null
                 ? null
                 : exclude.stream().filter(one -> !one.isEmpty()).toList();
-        show(links().update(name, new LinkPatch(null, topics, groups, registry, bytes(rate), purpose, excluded)));
+        show(links().update(
+                        name,
+                        new LinkPatch(
+                                null, topics, groups, extras.registry, bytes(rate), purpose, excluded, extras.acls)));
     }
 
     @Command(description = "Stop copying until the link is resumed.")
     void pause(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(true, null, null, null, null, null, null)));
+        show(links().update(name, new LinkPatch(true, null, null, null, null, null, null, null)));
     }
 
     @Command(description = "Continue a paused or finished link, and compare its stopped copies with the source again.")
     void resume(@Parameters(paramLabel = "NAME") String name) {
-        show(links().update(name, new LinkPatch(false, null, null, null, null, null, null)));
+        show(links().update(name, new LinkPatch(false, null, null, null, null, null, null, null)));
     }
 
     @Command(description = "Make copies writable, once they equal the source. Stop the clients of the source first.")

@@ -254,7 +254,7 @@ class LinkCommandsIT {
                 west.awaitCopied("trip", "trip");
                 assertThat(
                         west.cli("link promote trip --accept-loss").ok(),
-                        stringContainsInOrder("Open transactions are aborted in trip-0", "Queues with their jobs"));
+                        stringContainsInOrder("Open transactions are aborted in trip-0", "Idempotency keys"));
                 producer.commitTransaction();
             }
             west.cli("link delete trip").ok();

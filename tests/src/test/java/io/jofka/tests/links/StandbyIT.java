@@ -3,8 +3,11 @@ package io.jofka.tests.links;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterAll;
@@ -65,15 +69,156 @@ class StandbyIT {
                 () -> at.node.api().get("/topics/" + topic).status() == 200 && offset(at, group, topic) == offset);
     }
 
-    /** From the earliest record, it would run the jobs that the main site has finished. */
+    private static List<String> jobs(LinkedNode at, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(offset -> at.node
+                        .api()
+                        .get("/queues/jobs/jobs/jobs-in/0/" + offset)
+                        .orFail()
+                        .json()
+                        .path("state")
+                        .asText())
+                .toList();
+    }
+
+    private static JsonNode receive(LinkedNode at, int waitMs) {
+        return at.node
+                .api()
+                .post("/queues/jobs/receive", "{\"maxRecords\":1,\"waitMs\":" + waitMs + "}")
+                .orFail()
+                .json()
+                .path("records");
+    }
+
+    private static void acknowledge(LinkedNode at, JsonNode jobs, String action) {
+        String ack = "{\"acks\":[{\"receipt\":\"%s\",\"action\":\"%s\"}]}"
+                .formatted(jobs.at("/0/receipt").asText(), action);
+        at.node.api().post("/queues/jobs/acknowledge", ack).orFail();
+    }
+
     @Test
-    void aQueueAtTheStandbyMustSayWhereItStarts() throws IOException {
-        link("jobs", "--purpose standby");
-        String create = "queue create jobs-queue jobs-in";
-        assertThat(standby.cli(create).failed(1), containsString("say where this queue starts"));
-        standby.cli("link promote jobs --within 3m").ok();
-        assertThat(standby.cli(create).failed(1), containsString("say where this queue starts"));
-        standby.cli(create + " --config share.auto.offset.reset=latest").ok();
+    void queuesKeepTheirJobsThroughARehearsalAFailoverAndTheWayBack() throws IOException {
+        main.site.createTopic("jobs-in", 1, Map.of());
+        main.cli("queue create jobs jobs-in --config share.record.lock.duration.ms=3600000")
+                .ok();
+        main.node
+                .api()
+                .post(
+                        "/topics/jobs-in/records",
+                        "{\"records\":[{\"value\":1},{\"value\":2},{\"value\":3,\"delayMs\":86400000},{\"value\":4}]}")
+                .orFail();
+        main.node
+                .api()
+                .put("/queues/jobs/schedules/yearly", "{\"cron\":\"@yearly\"}")
+                .orFail();
+        acknowledge(main, receive(main, 60_000), "accept");
+        acknowledge(main, receive(main, 60_000), "reject");
+        JsonNode running = receive(main, 60_000);
+        standby.connect("jobs", main.site);
+        main.connect("jobs", standby.site);
+        String follow = "link create jobs --topics jobs-* --purpose standby";
+        standby.cli(follow).ok();
+        Runnable awaitState = () -> {
+            standby.awaitCopied("jobs", "jobs-in");
+            Await.until(
+                    Site.DEADLINE,
+                    "the queue is copied",
+                    () -> standby.cli("link promote jobs --accept-loss --dry-run")
+                            .ok()
+                            .contains("copied last: jobs"));
+        };
+        awaitState.run();
+        assertThat(standby.cli("link promote jobs --dry-run").ok(), containsString("These queues have locked jobs"));
+
+        standby.cli("link promote jobs --rehearse").ok();
+        assertThat(standby.node.api().get("/queues/jobs/schedules").orFail().text(), not(containsString("yearly")));
+        acknowledge(standby, receive(standby, 60_000), "accept");
+        standby.cli("link reset jobs --topics *").ok();
+        awaitState.run();
+        assertThat("a standby delivers nothing", receive(standby, 0).size(), is(0));
+
+        standby.cli("link pause jobs").ok();
+        acknowledge(main, running, "accept");
+        standby.cli("link promote jobs --accept-loss").ok();
+        assertThat(jobs(standby, 3), contains("done", "dead", "delayed"));
+        assertThat(standby.node.api().get("/queues/jobs/schedules").text(), containsString("yearly"));
+        JsonNode repeated = receive(standby, 60_000);
+        assertThat(repeated.at("/0/offset").asInt(), is(3));
+        acknowledge(standby, repeated, "reject");
+        main.site.produce("jobs-in", "lost");
+        acknowledge(main, receive(main, 60_000), "accept");
+        standby.site.produce("jobs-in", "new");
+
+        main.cli(follow + " --adopt --discard").ok();
+        main.awaitCopied("jobs", "jobs-in");
+        assertThat("the old queue waits", receive(main, 0).size(), is(0));
+        main.cli("link promote jobs --within 3m").ok();
+        assertThat(jobs(main, 4), contains("done", "dead", "delayed", "dead"));
+        assertThat(receive(main, 60_000).at("/0/value").asText(), is("new"));
+        assertThat(main.node.api().get("/queues/jobs").json().path("expired").asInt(), is(0));
+        main.cli("link delete jobs").ok();
+    }
+
+    @Test
+    void onlyOneOfTwoOppositeLinksCopiesAcls() throws IOException {
+        link("there", "--purpose standby --acls");
+        standby.site.createTopic("back", 1, Map.of());
+        main.connect("back", standby.site);
+        String back = "link create back --topics back --purpose standby";
+        assertThat(main.cli(back + " --acls").failed(1), containsString("would undo deletions"));
+        main.cli(back).ok();
+        assertThat(main.cli("link update back --acls true").failed(1), containsString("would undo deletions"));
+
+        standby.cli("link promote there --accept-loss").ok();
+        main.cli("link update back --acls true").ok();
+        standby.cli("link resume there").ok();
+        Await.until(
+                Site.DEADLINE,
+                "the resumed link gives way",
+                () -> standby.cli("link status there").ok().contains("would undo deletions"));
+        standby.cli("link delete there").ok();
+        main.cli("link promote back --accept-loss").ok();
+        main.cli("link delete back").ok();
+    }
+
+    @Test
+    void aRecordWaitsWhileItsSchemaIdMayMeanAnotherSchema() throws IOException {
+        String register = "//subjects/ids-value/versions?import=true";
+        main.node
+                .api()
+                .post(register, "{\"schema\":\"\\\"float\\\"\",\"id\":77}")
+                .orFail();
+        standby.node
+                .api()
+                .post(register, "{\"schema\":\"\\\"double\\\"\",\"id\":77}")
+                .orFail();
+        main.site.createTopic("ids", 1, Map.of());
+        main.node
+                .api()
+                .post("/topics/ids/records", "{\"records\":[{\"value\":1,\"valueSchemaId\":77}]}")
+                .orFail();
+        standby.connect("ids", main.site);
+        Files.writeString(
+                standby.connection("ids"), "\nschema.registry.url=" + main.node.rest(), StandardOpenOption.APPEND);
+        assertThat(standby.cli("link create ids --topics ids").failed(1), containsString("to other schemas: 77"));
+        assertThat(
+                standby.cli("link create ids --topics ids --no-registry").failed(1),
+                containsString("to other schemas: 77"));
+
+        standby.connect("ids", main.site);
+        standby.cli("link create ids --topics ids").ok();
+        Await.until(
+                Site.DEADLINE,
+                "the record waits",
+                () -> standby.cli("link status ids").ok().contains("names schema 77"));
+        assertThat(standby.site.read("ids"), empty());
+        for (LinkedNode site : List.of(standby, main)) {
+            site.node.api().delete("//subjects/ids-value").orFail();
+            site.node.api().delete("//subjects/ids-value?permanent=true").orFail();
+        }
+        standby.awaitCopied("ids", "ids");
+        standby.cli("link promote ids --accept-loss").ok();
+        standby.cli("link delete ids").ok();
     }
 
     @Test

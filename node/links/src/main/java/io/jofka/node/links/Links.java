@@ -9,6 +9,7 @@ import io.jofka.node.groups.Groups;
 import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.links.copy.Copier;
 import io.jofka.node.links.copy.CopyContext;
+import io.jofka.node.links.kafka.SourceQuestions;
 import io.jofka.node.links.kafka.Sources;
 import io.jofka.node.links.machine.CompactionLimit;
 import io.jofka.node.links.machine.LinkRules;
@@ -18,11 +19,13 @@ import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.rest.LinksResource;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.LinkedQueues;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.links.sync.LinkContext;
 import io.jofka.node.links.sync.LinkService;
 import io.jofka.node.links.sync.LinkSync;
 import io.jofka.node.links.sync.NodeReports;
+import io.jofka.node.links.sync.OriginSync;
 import io.jofka.node.links.sync.UnknownSchemas;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.FeatureTable;
@@ -86,6 +89,7 @@ public final class Links implements NodeFeature {
                 new Sources(node.settings().path(DIRECTORY)),
                 new GroupCalls(node.feature(Groups.class).coordinators()),
                 node.feature(Registry.class).imports(),
+                node.extensions().provided(LinkedQueues.class),
                 this::report);
         context.schemas().reads().sources().add(new UnknownSchemas(context)::copy);
         var metrics = platform.node().metrics();
@@ -94,6 +98,7 @@ public final class Links implements NodeFeature {
         node.broker().addAppendCheck(this::rejection);
         node.broker().limitCompaction(this::compactionLimit);
         platform.net().serve(NodeReports.CALL, (_, _) -> CompletableFuture.completedFuture(report().toByteArray()));
+        node.extensions().changeKafkaApis(api -> SourceQuestions.answering(api, new OriginSync(context)::answer));
         node.extensions().provide(LinkService.class, new LinkService(context));
         registerGauges();
     }

@@ -18,7 +18,9 @@ import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.CopyEpochs;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.server.Platform;
 import java.util.ArrayList;
@@ -27,10 +29,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the partitions of one link that this node leads, on a thread of its own. */
@@ -57,6 +61,7 @@ public final class Copier implements AutoCloseable {
 
     private Map<TopicPartition, PartitionCopy> partitions = Map.of();
     private LinkRow link = LinkRow.getDefaultInstance();
+    private ForeignSchemas foreign = new ForeignSchemas(Set.of());
     private @Nullable SourceFetcher fetcher;
     private String failure = "";
     private long reviewedIndex = -1;
@@ -165,6 +170,10 @@ public final class Copier implements AutoCloseable {
         reviewedIndex = image.index();
         Optional<LinkRow> found = LinkRows.link(image, name);
         link = found.orElse(link);
+        foreign = new ForeignSchemas(
+                Stream.concat(link.getForeignSchemaIdsList().stream(), link.getUnconfirmedSchemaIdsList().stream())
+                        .filter(new RegistryState(image.table(FeatureTable.SCHEMAS))::hasSchema)
+                        .collect(Collectors.toSet()));
         Map<TopicPartition, PartitionCopy> led = new LinkedHashMap<>();
         if (found.isPresent() && !link.getPaused()) {
             ProgressRow progress = LinkRows.progress(image, name);
@@ -185,7 +194,8 @@ public final class Copier implements AutoCloseable {
         long completeMs = LinkRows.completeUntilMs(progress, copy.name());
         boolean isIncomplete = completeMs == 0 && copy.row().getHadRecords();
         long untilMs = isIncomplete ? CopyMachine.NEVER : Math.max(copy.row().getSinceMs(), completeMs);
-        return new CopyMachine.Topic(settings.compact(), settings.deleteRetentionMs(), untilMs);
+        return new CopyMachine.Topic(
+                settings.compact(), copy.row().getWasCompacted(), settings.deleteRetentionMs(), untilMs);
     }
 
     private void addLed(TopicCopy copy, CopyMachine.Topic topic, Map<TopicPartition, PartitionCopy> led) {
@@ -204,7 +214,16 @@ public final class Copier implements AutoCloseable {
                     .getNow(Optional.empty())
                     .filter(open -> CopyEpochs.isCopy(open.offsets().leaderEpoch()));
             if (leadership.isPresent()) {
-                led.put(id, new PartitionCopy(context, copy, topic, id, leadership.get(), this::received));
+                led.put(
+                        id,
+                        new PartitionCopy(
+                                context,
+                                copy,
+                                topic,
+                                id,
+                                leadership.get(),
+                                this::received,
+                                step -> foreign.limit(step)));
             } else {
                 reviewedIndex = -1;
             }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link CopyMachine} of one partition that this node leads. Confined to the thread of its {@link Copier}. */
@@ -38,6 +39,7 @@ final class PartitionCopy implements SourceRequest {
     private final SourcePartition source;
     private final PartitionLeadership leadership;
     private final LongConsumer traffic;
+    private final UnaryOperator<CopyStep> limit;
     private TopicCopy copy;
     private CopyMachine.Topic topic;
     private @Nullable CopyMachine machine;
@@ -47,14 +49,18 @@ final class PartitionCopy implements SourceRequest {
     private long uncommittedFrom;
     private long uncommittedBytes;
 
-    /** @param traffic is told the size of each response */
+    /**
+     * @param traffic is told the size of each response
+     * @param limit may hold back batches
+     */
     PartitionCopy(
             CopyContext context,
             TopicCopy copy,
             CopyMachine.Topic topic,
             TopicPartition id,
             PartitionLeadership leadership,
-            LongConsumer traffic) {
+            LongConsumer traffic,
+            UnaryOperator<CopyStep> limit) {
         this.context = context;
         this.copy = copy;
         this.topic = topic;
@@ -62,6 +68,7 @@ final class PartitionCopy implements SourceRequest {
         this.source = new SourcePartition(copy.name(), id.partition());
         this.leadership = leadership;
         this.traffic = traffic;
+        this.limit = limit;
         this.retryAtNanos = nanos();
         this.startAtNanos = retryAtNanos;
     }
@@ -155,7 +162,7 @@ final class PartitionCopy implements SourceRequest {
     @Override
     public void fetched(ByteBuffer batches, long highWatermark, long start, long askedMs) {
         traffic.accept(batches.remaining());
-        carryOut(Objects.requireNonNull(machine).fetched(batches, highWatermark, start, askedMs, topic));
+        carryOut(limit.apply(Objects.requireNonNull(machine).fetched(batches, highWatermark, start, askedMs, topic)));
     }
 
     @Override

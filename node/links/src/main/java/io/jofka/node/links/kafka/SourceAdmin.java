@@ -3,6 +3,8 @@ package io.jofka.node.links.kafka;
 import com.google.common.collect.Collections2;
 import com.google.common.collect.Maps;
 import io.jofka.node.kafka.KafkaAcls;
+import io.jofka.node.links.proto.Answer;
+import io.jofka.node.links.proto.Question;
 import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.security.AclPlan;
 import java.nio.file.Path;
@@ -62,11 +64,31 @@ public final class SourceAdmin implements AutoCloseable {
 
     private final Admin admin;
     private final SourceSettings settings;
+    private final SourceQuestions questions;
     private @Nullable SourceRegistry registry;
 
     SourceAdmin(Path directory, String link) {
         this.settings = SourceSettings.load(directory, link);
         this.admin = SourceSettings.create(() -> Admin.create(settings.values()));
+        this.questions = new SourceQuestions(settings);
+    }
+
+    /** Empty if the source is Apache Kafka, or a Jofka that does not know questions. */
+    public Optional<Answer> ask(Question question) {
+        Optional<Answer> answer = questions.ask(
+                question, () -> find(admin.describeCluster().nodes()).orElse(List.of()));
+        if (answer.isPresent() && !answer.get().getProblem().isEmpty()) {
+            throw new SourceException("The source cannot tell the state of its queues: "
+                    + answer.get().getProblem());
+        }
+        return answer;
+    }
+
+    public boolean namesRegistry() {
+        return !settings.values()
+                .getOrDefault("schema.registry.url", "")
+                .toString()
+                .isBlank();
     }
 
     public synchronized SourceRegistry registry() {
@@ -285,5 +307,6 @@ public final class SourceAdmin implements AutoCloseable {
             registry.close();
         }
         admin.close(Duration.ZERO);
+        questions.close();
     }
 }

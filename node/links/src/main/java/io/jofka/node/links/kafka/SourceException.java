@@ -16,6 +16,10 @@ public final class SourceException extends RuntimeException {
     /** @param action such as "Listing the topics" */
     static SourceException of(String action, Throwable failure) {
         Throwable cause = Throwables.getRootCause(failure);
+        if (String.valueOf(cause.getMessage()).matches("(?s).*AdminClient (thread|is clos).*")) {
+            // another call has failed, and closed the connection that they share
+            return new SourceException(action + " failed: The connection to the source was lost.");
+        }
         String reason = cause instanceof ClassNotFoundException
                 ? "The class " + cause.getMessage() + " is neither in the node nor in a plug-in"
                 : Objects.requireNonNullElse(cause.getMessage(), cause.toString());

@@ -3,6 +3,7 @@ package io.jofka.node.links.kafka;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ public record SourceTopic(
     /** Whether this is the topic that had this id, as far as the source can tell. */
     public boolean hasId(String pinned) {
         return pinned.isEmpty() || pinned.equals(id);
+    }
+
+    public static String idOf(UUID id) {
+        return idOf(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
     }
 
     static String idOf(@Nullable Uuid id) {

@@ -40,6 +40,12 @@ public final class Sources implements AutoCloseable {
                 source.close();
             }
             throw e;
+        } catch (IllegalStateException e) {
+            // Kafka's client throws this at once if another thread has closed it
+            if (source.equals(connected.get(link.getName()))) {
+                throw e;
+            }
+            throw new SourceException("The connection to the source was lost.");
         }
     }
 

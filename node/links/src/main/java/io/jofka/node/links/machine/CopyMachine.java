@@ -48,9 +48,14 @@ public final class CopyMachine {
      * The state of the topic at the time of a response.
      *
      * @param compacted whether the source may remove records from the middle of its log
+     * @param wasCompacted whether it may have done so before, with an earlier setting
      * @param completeUntilMs when the copy began empty, or last had all records of the source; or {@link #NEVER}
      */
-    public record Topic(boolean compacted, long deleteRetentionMs, long completeUntilMs) {}
+    public record Topic(boolean compacted, boolean wasCompacted, long deleteRetentionMs, long completeUntilMs) {
+        boolean mayHaveGaps() {
+            return compacted || wasCompacted;
+        }
+    }
 
     private long end;
     private Optional<SourceBatch> last;
@@ -174,9 +179,9 @@ public final class CopyMachine {
             }
             SourceBatch first = batches.getFirst();
             boolean overlaps = first.header().baseOffset() < end;
-            if (overlaps ? !first.matches(last.orElseThrow()) : adopted || !topic.compacted()) {
-                return diverged(
-                        "the records differ from those of the source at offset " + (end - 1) + ", and perhaps before");
+            Optional<CopyStep> stop = compare(first, topic);
+            if (stop.isPresent()) {
+                return stop.get();
             }
             phase = Phase.COPY;
             skippedBytes = overlaps ? first.header().sizeBytes() : 0;
@@ -198,6 +203,19 @@ public final class CopyMachine {
             }
         }
         return step;
+    }
+
+    /** Compaction may have removed the last batch of a copy at the source. The source may never have had the last batch of an adopted log. */
+    private Optional<CopyStep> compare(SourceBatch first, Topic topic) {
+        boolean overlaps = first.header().baseOffset() < end;
+        if (overlaps ? !first.matches(last.orElseThrow()) : !topic.mayHaveGaps()) {
+            return Optional.of(diverged(
+                    "the records differ from those of the source at offset " + (end - 1) + ", and perhaps before"));
+        }
+        return !overlaps && adopted
+                ? Optional.of(diverged(
+                        "the source has compacted offset " + (end - 1) + " away, so the logs cannot be compared"))
+                : Optional.empty();
     }
 
     /** If the source has deleted all its records, an empty batch gives the copy the same end. */
@@ -225,7 +243,7 @@ public final class CopyMachine {
             next = batch.header().nextOffset();
         }
         if (lacksRecords
-                && topic.compacted()
+                && topic.mayHaveGaps()
                 && last.isPresent()
                 && behindMs(askedMs, topic) >= topic.deleteRetentionMs()) {
             return new CopyStep.Stop(

@@ -80,14 +80,17 @@ public final class LinksResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public Response create(LinkSpec spec, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun) {
         LinkRow link = row(spec);
+        Optional<Boolean> registry = Optional.ofNullable(spec.registry());
         boolean discards = Boolean.TRUE.equals(spec.discard());
         if (dryRun) {
-            return Response.ok(call(() -> links.create(link, discards, true))).build();
+            return Response.ok(call(() -> links.create(link, registry, discards, true)))
+                    .build();
         }
         String details = "topics=" + spec.topics() + " acls=" + link.getAcls() + " adopt=" + link.getAdopt()
                 + " discard=" + discards;
         return Response.status(Response.Status.CREATED)
-                .entity(audited("createLink", spec.name(), details, () -> links.create(link, discards, false)))
+                .entity(audited(
+                        "createLink", spec.name(), details, () -> links.create(link, registry, discards, false)))
                 .header(HttpHeaders.LOCATION, "/api/v1/links/" + spec.name())
                 .build();
     }
@@ -104,7 +107,7 @@ public final class LinksResource {
     public LinkInfo update(@PathParam("link") String link, LinkPatch patch) {
         // an invalid body is rejected before the link is looked up
         var _ = apply(patch, LinkRow.newBuilder());
-        String details = "paused=" + patch.paused() + " topics=" + patch.topics();
+        String details = "paused=" + patch.paused() + " topics=" + patch.topics() + " acls=" + patch.acls();
         boolean retries = Boolean.FALSE.equals(patch.paused());
         return audited("updateLink", link, details, () -> links.update(link, row -> apply(patch, row), retries));
     }
@@ -183,7 +186,6 @@ public final class LinksResource {
                 .setName(spec.name())
                 .addAllTopics(topics(spec.topics()))
                 .addAllGroups(patterns("groups", Objects.requireNonNullElse(spec.groups(), ALL)))
-                .setRegistry(Boolean.TRUE.equals(spec.registry()))
                 .setAcls(Boolean.TRUE.equals(spec.acls()))
                 .setAdopt(Boolean.TRUE.equals(spec.adopt()))
                 .setBytesPerSecond(rate(Objects.requireNonNullElse(spec.bytesPerSecond(), 0L)))
@@ -223,6 +225,10 @@ public final class LinksResource {
                 .ifPresent(all -> row.clearExclude().addAllExclude(patterns("exclude", all)));
         Optional.ofNullable(patch.paused()).ifPresent(row::setPaused);
         Optional.ofNullable(patch.registry()).ifPresent(row::setRegistry);
+        Optional.ofNullable(patch.acls()).ifPresent(row::setAcls);
+        if (Boolean.FALSE.equals(patch.registry())) {
+            row.clearUnconfirmedSchemaIds();
+        }
         return row;
     }
 

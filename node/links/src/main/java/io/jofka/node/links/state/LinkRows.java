@@ -10,6 +10,7 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.MovedGroupRow;
 import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.proto.QueuesRow;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.FeatureTable;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ public final class LinkRows {
     private static final String PROGRESS = "progress/";
     private static final String ACL = "acl/";
     private static final String GROUP = "group/";
+    private static final String QUEUES = "queues/";
 
     private LinkRows() {}
 
@@ -80,13 +82,16 @@ public final class LinkRows {
                 all.filter(copy -> TopicCopy.isPromoted(copy.row())).toList());
     }
 
-    /** Whether a standby link copies the topic, or has promoted it. */
-    public static boolean isFromStandbyLink(ClusterImage image, String topic) {
+    /** The row of a topic that a standby link has not promoted, or only for a rehearsal. It is also there while the link creates the copy anew. */
+    public static Optional<LinkedTopicRow> standbyRow(ClusterImage image, String topic) {
         return LinkedTopics.row(image, topic)
-                .filter(row -> image.topic(UUID.fromString(row.getTopicId())).isPresent())
-                .flatMap(row -> link(image, row.getLink()))
-                .filter(LinkRow::getIsStandby)
-                .isPresent();
+                .filter(row -> !TopicCopy.isPromoted(row))
+                .filter(row -> link(image, row.getLink())
+                        .filter(LinkRow::getIsStandby)
+                        .filter(link -> !link.getPaused()
+                                || image.topic(UUID.fromString(row.getTopicId()))
+                                        .isPresent())
+                        .isPresent());
     }
 
     public static boolean hasPromoted(ClusterImage image, String link) {
@@ -122,6 +127,19 @@ public final class LinkRows {
 
     public static String groupKey(String link, String group) {
         return GROUP + link + "/" + Hashing.sha256().hashString(group, StandardCharsets.UTF_8);
+    }
+
+    /** The rows with the state of queues, whose keys all begin with {@link #queuesKey}. */
+    public static Map<String, ByteString> queueRows(ClusterImage image, String link) {
+        return below(image, queuesKey(link));
+    }
+
+    public static Optional<QueuesRow> queues(ClusterImage image, String link) {
+        return row(image, queuesKey(link), QueuesRow.parser());
+    }
+
+    public static String queuesKey(String link) {
+        return QUEUES + link + "/";
     }
 
     public static String linkKey(String link) {

@@ -36,7 +36,11 @@ public record LinkTable(MetadataImages images, TableAdmin tables, EventSink even
         private final Map<String, Optional<ByteString>> rows = new HashMap<>();
 
         public void put(String key, MessageLite.Builder row) {
-            rows.put(key, Optional.of(row.build().toByteString()));
+            put(key, row.build().toByteString());
+        }
+
+        public void put(String key, ByteString row) {
+            rows.put(key, Optional.of(row));
         }
 
         public void putLink(LinkRow.Builder row) {

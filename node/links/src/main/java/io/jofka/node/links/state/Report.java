@@ -51,7 +51,8 @@ public record Report(List<String> changes, List<Finding> findings) {
     public Report add(String code, String subject, String detail) {
         List<String> text = Objects.requireNonNull(TEXTS.get(code), code);
         String message = text.get(2).replace("%s", "%1$s").replace("%t", "%2$s").formatted(subject, detail);
-        findings.add(new Finding(text.get(1), code, subject, message, text.get(3), text.subList(4, text.size())));
+        String remedy = text.get(3).replace("%t", detail);
+        findings.add(new Finding(text.get(1), code, subject, message, remedy, text.subList(4, text.size())));
         return this;
     }
 

@@ -11,6 +11,7 @@ import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.NodeReport;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
+import io.jofka.node.links.state.LinkedQueues;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
@@ -34,6 +35,7 @@ public record LinkContext(
         Sources sources,
         GroupCalls groups,
         SchemaImports schemas,
+        LinkedQueues queues,
         Supplier<NodeReport> ownReport) {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 

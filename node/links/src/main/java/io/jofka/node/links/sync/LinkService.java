@@ -6,6 +6,7 @@ import io.jofka.api.model.LinkInfo;
 import io.jofka.node.links.kafka.SourceAdmin;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.proto.Answer;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.state.LinkRows;
@@ -14,8 +15,10 @@ import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.rest.ProblemException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The operations on links. Thread-safe; blocks, and throws a {@link ProblemException} or a {@link SourceException}. */
@@ -52,9 +55,10 @@ public record LinkService(LinkContext context) {
 
     /**
      * @param wanted without the id of the source
+     * @param registry whether schemas are copied; by default if the file names a registry, and the source does not copy them from here
      * @param discards whether adopted topics whose records the source lacks are copied again
      */
-    public LinkInfo create(LinkRow wanted, boolean discards, boolean dryRun) {
+    public LinkInfo create(LinkRow wanted, Optional<Boolean> registry, boolean discards, boolean dryRun) {
         ClusterImage image = context.table().latest();
         if (!replacedBy(wanted, image).contains(wanted.getName())) {
             requireFree(image, wanted.getName());
@@ -64,11 +68,48 @@ public record LinkService(LinkContext context) {
             String remedy = " A cluster cannot follow itself; a second one needs a jofka.cluster.id of its own.";
             String fault = "The source has the id of this cluster, " + clusterId + ".";
             LinkTable.check(!clusterId.equals(image.clusterId()), fault + remedy);
-            return create(wanted.toBuilder().setSourceClusterId(clusterId).build(), admin, discards, dryRun);
+            Answer answer = OriginSync.ask(admin);
+            boolean getsSchemas = answer.getOrigins().getSchemasList().contains(image.clusterId());
+            LinkRow link = wanted.toBuilder()
+                    .setSourceClusterId(clusterId)
+                    .setOrigins(answer.getOrigins())
+                    .setRegistry(registry.orElse(admin.namesRegistry() && !getsSchemas))
+                    .build();
+            new OriginSync(context).requireNoCycle(link);
+            return create(link, admin, registry.equals(Optional.of(false)), answer.getMaxSchemaId(), discards, dryRun);
         }
     }
 
-    private LinkInfo create(LinkRow link, SourceAdmin admin, boolean discards, boolean dryRun) {
+    /**
+     * Adds the ids that are in use here, and that the records of the source must not name.
+     *
+     * @param trusts whether the caller vouches for the ids that cannot be compared
+     */
+    private LinkRow withForeignIds(
+            LinkRow link, SourceAdmin admin, boolean trusts, SourceView.Plan plan, Report report) {
+        RegistryState here = context.schemas().reads().state();
+        // the topics of an adopting link come from here, and may name schemas that the source never got
+        List<Integer> suspected = trusts || link.getAdopt()
+                ? List.of()
+                : SchemaSync.ids(here, here.subjects("")).toList();
+        SchemaSync schemas = new SchemaSync(context);
+        boolean compares = link.getRegistry() || (admin.namesRegistry() && here.schemaCount() > 0);
+        try {
+            Report found = compares ? schemas.run(link, admin.registry(), true) : new Report();
+            report.add(link.getRegistry() ? found : new Report());
+        } catch (SourceException unavailable) {
+            if (!trusts) {
+                throw unavailable;
+            }
+        }
+        schemas.requireFreeIds(plan.planned(), here);
+        return schemas.withComparedIds(link.toBuilder().addAllUnconfirmedSchemaIds(suspected), here)
+                .build();
+    }
+
+    /** @param issued the highest schema id of the source, as far as it tells */
+    private LinkInfo create(
+            LinkRow link, SourceAdmin admin, boolean trusts, int issued, boolean discards, boolean dryRun) {
         SourceView source = SourceView.read(context, link, admin);
         TopicSync topics = new TopicSync(context, link, source);
         List<String> replaced = replacedBy(link, context.image());
@@ -86,17 +127,16 @@ public record LinkService(LinkContext context) {
         if (link.getAcls()) {
             report.add(AclSync.run(context, link, admin.acls(), true));
         }
-        if (link.getRegistry()) {
-            report.add(new SchemaSync(context).run(link, admin.registry(), true));
-        }
+        LinkRow checked = withForeignIds(link, admin, trusts, plan, report);
         if (dryRun) {
             LinkTable.parts(plan.created()).forEach(some -> topics.create(some, true, report));
             return views.current(source, plan, report);
         }
+        new OriginSync(context).reserveIds(link, issued);
         replaced.forEach(this::delete);
         context.table().change((image, rows) -> {
             requireFree(image, link.getName());
-            rows.putLink(link.toBuilder());
+            rows.putLink(checked.toBuilder());
         });
         report.add(syncNow(topics));
         if (discards) {
@@ -149,6 +189,13 @@ public record LinkService(LinkContext context) {
 
     /** @param retries whether the stopped copies are compared with the source again */
     public LinkInfo update(String name, UnaryOperator<LinkRow.Builder> change, boolean retries) {
+        LinkRow before = LinkTable.require(context.table().latest(), name);
+        LinkRow.Builder added = change.apply(before.toBuilder());
+        added.setAcls(added.getAcls() && !before.getAcls()).setRegistry(added.getRegistry() && !before.getRegistry());
+        if (added.getAcls() || added.getRegistry()) {
+            added.setOrigins(context.sources().ask(before, OriginSync::ask).getOrigins());
+            new OriginSync(context).requireNoCycle(added.build());
+        }
         context.table().changeLink(name, change);
         LinkRow link = LinkTable.require(context.image(), name);
         var stopped = context.copies(
@@ -176,6 +223,7 @@ public record LinkService(LinkContext context) {
             LinkRows.topics(image, name).keySet().forEach(topic -> rows.remove(LinkRows.topicKey(topic)));
             LinkRows.aclKeys(image, name).forEach(rows::remove);
             LinkRows.groupKeys(image, name).forEach(rows::remove);
+            LinkRows.queueRows(image, name).keySet().forEach(rows::remove);
         });
     }
 

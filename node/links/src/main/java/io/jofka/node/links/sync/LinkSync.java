@@ -17,7 +17,6 @@ import io.jofka.node.links.proto.LinkReport;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.state.LinkRows;
-import io.jofka.node.links.state.LinkTable;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.TopicCopy;
 import io.jofka.node.metadata.ClusterImage;
@@ -35,7 +34,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Copies topics, settings, offsets, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
+/** Copies topics, settings, offsets, queues, ACLs and schemas of one link in rounds, and measures its lag. Only the online broker with the lowest id works. */
 public final class LinkSync implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkSync.class.getName());
     private static final long STORE_PERIOD_MS = 30_000;
@@ -65,6 +64,8 @@ public final class LinkSync implements AutoCloseable {
     private final Map<UUID, Target> targets = new HashMap<>();
     private final Map<UUID, Long> reachedMs = new HashMap<>();
     private final SchemaSync schemas;
+    private final OriginSync origins;
+    private final QueueSync queues;
     private final long periodMs;
     private volatile boolean closed;
     private volatile boolean isCommitting;
@@ -88,6 +89,8 @@ public final class LinkSync implements AutoCloseable {
         this.context = context;
         this.name = name;
         this.schemas = new SchemaSync(context);
+        this.origins = new OriginSync(context);
+        this.queues = new QueueSync(context, name);
         this.periodMs = periodMs;
         this.thread = new PeriodicThread("jofka-link-sync-" + name, this::step);
     }
@@ -174,11 +177,18 @@ public final class LinkSync implements AutoCloseable {
         } finally {
             storeIfDue();
         }
+        if (link.getIsStandby()) {
+            report.add(queues.round(link, admin));
+        }
         // a promotion may have finished the link meanwhile
-        LinkRow now = LinkTable.require(context.image(), name);
-        acls.filter(_ -> !now.getIsFinished()).ifPresent(read -> report.add(AclSync.run(context, now, read, false)));
+        LinkRow now = origins.run(link, admin);
+        if (!now.getIsFinished()) {
+            report.add(origins.cycles(now));
+            acls.filter(_ -> origins.copiesAcls(now))
+                    .ifPresent(read -> report.add(AclSync.run(context, now, read, false)));
+        }
         // the records of a forgotten producer need their schemas, and the old cluster will not stay
-        if (now.getRegistry() && (!now.getIsFinished() || (!now.getIsStandby() && promotedWrites > 0))) {
+        if (origins.copiesSchemas(now) && (!now.getIsFinished() || (!now.getIsStandby() && promotedWrites > 0))) {
             report.add(copySchemas(now, admin));
         }
         storeFindings(report.shortened());

@@ -13,6 +13,7 @@ import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.ProgressRow;
+import io.jofka.node.links.proto.Question;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
 import io.jofka.node.links.state.Sentences;
@@ -278,6 +279,8 @@ record LinkViews(LinkContext context, LinkRow link) {
         notes.addIf(copied.isEmpty(), "no-offsets").add("offsets-copied", copied);
         notes.add("groups-left-out", readers.getOrDefault(false, List.of()));
         var queues = groups.stream().filter(SourceAdmin.Group::isQueue);
-        notes.add("queues-not-copied", queues.map(SourceAdmin.Group::name));
+        if (!link.getIsStandby() || source.ask(Question.getDefaultInstance()).isEmpty()) {
+            notes.add("queues-not-copied", queues.map(SourceAdmin.Group::name));
+        }
     }
 }

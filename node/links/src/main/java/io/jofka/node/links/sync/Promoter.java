@@ -1,8 +1,10 @@
 package io.jofka.node.links.sync;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
 import io.jofka.api.model.Promotion;
@@ -59,6 +61,7 @@ public final class Promoter {
     private final List<String> patterns;
     private final boolean dryRun;
     private final LinkViews views;
+    private final QueueSync queues;
     private long deadlineMs;
     private long expiryMs; // of its last announcement; 0 if it has made none
 
@@ -68,6 +71,7 @@ public final class Promoter {
         this.patterns = patterns;
         this.dryRun = dryRun;
         this.views = new LinkViews(context, link);
+        this.queues = new QueueSync(context, link.getName());
     }
 
     /** Repeating it after a success changes nothing. */
@@ -211,15 +215,29 @@ public final class Promoter {
         Supplier<PromotionCheck> compare = () -> PromotionCheck.run(context, link.getName(), this::selects, source);
         PromotionCheck check = compare.get();
         Report report = check.report();
+        Supplier<ByteString> readQueues =
+                () -> link.getIsStandby() ? queues.read(source, check.copies()) : ByteString.EMPTY;
+        Supplier<ByteString> queueState = Suppliers.memoize(readQueues::get);
         List<Supplier<Report>> steps = List.of(
                 () -> views.notes(source, check.sourceTopics()),
+                () -> new OriginSync(context)
+                        .cycles(link.toBuilder()
+                                .setOrigins(OriginSync.ask(source).getOrigins())
+                                .build()),
+                () -> context.queues().obstacles(queueState.get()),
                 () -> link.getAcls() ? AclSync.run(context, link, source.acls(), dryRun) : new Report(),
                 () -> link.getRegistry() ? new SchemaSync(context).run(link, source.registry(), dryRun) : new Report(),
                 this::awaitRound,
                 () -> new GroupSync(context, link, source, check.copies(), false)
                         .run(check.offsets(), GroupSync.ALL_SAFE, dryRun),
                 () -> copyRemainingOffsets(source, check),
-                () -> new Report().addIf(!dryRun && !check.isConfirmedBy(compare.get()), "source-in-use"));
+                () -> restoreQueues(queueState.get(), check.copies(), check.local(), false),
+                () -> new Report()
+                        .addIf(
+                                !dryRun
+                                        && !(check.isConfirmedBy(compare.get())
+                                                && queueState.get().equals(readQueues.get())),
+                                "source-in-use"));
         for (Supplier<Report> step : steps) {
             if (dryRun || !report.hasErrors()) {
                 report.add(step.get());
@@ -230,6 +248,15 @@ public final class Promoter {
             promote(check.copies(), check.local(), false, report);
         }
         return result(TopicCopy.names(check.copies()), report);
+    }
+
+    /** Before the topics become writable, which lets the queues run. So no failure leaves promoted topics without their queues. */
+    private Report restoreQueues(
+            ByteString state,
+            List<TopicCopy> copies,
+            Map<SourcePartition, PartitionOffsets> local,
+            boolean isRehearsal) {
+        return link.getIsStandby() ? queues.restore(state, copies, local, isRehearsal, dryRun) : new Report();
     }
 
     private Report awaitRound() {
@@ -261,6 +288,7 @@ public final class Promoter {
     private Promotion acceptingLoss(List<TopicCopy> copies, boolean isRehearsal) {
         var local = context.offsetsOf(copies);
         Report report = losses(copies, local).add(views.notes());
+        report.add(restoreQueues(queues.stored(), copies, local, isRehearsal));
         addChange(copies, isRehearsal, report);
         if (!dryRun) {
             promote(copies, local, isRehearsal, report);
@@ -325,6 +353,7 @@ public final class Promoter {
             if (!isRehearsal && LinkRows.copies(image, link.getName()).size() == copies.size()) {
                 rows.putLink(
                         LinkTable.require(image, link.getName()).toBuilder().setIsFinished(true));
+                LinkRows.queueRows(image, link.getName()).keySet().forEach(rows::remove);
             }
         });
         List<TopicImage> waiting = new ArrayList<>(Lists.transform(copies, TopicCopy::topic));

@@ -3,17 +3,24 @@ package io.jofka.node.links.sync;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.api.RegistryReader;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Finding;
 import io.jofka.node.links.kafka.SourceException;
 import io.jofka.node.links.kafka.SourceRegistry;
+import io.jofka.node.links.kafka.SourceTopic;
+import io.jofka.node.links.machine.LinkOrigins;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.Report;
+import io.jofka.node.links.state.Sentences;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.machine.SchemaCopy;
 import io.jofka.node.registry.machine.SchemaCopy.Policy;
+import io.jofka.node.registry.machine.SchemaIdentity;
 import io.jofka.node.registry.proto.StoredVersion;
+import io.jofka.node.rest.ProblemException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -22,12 +29,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the schemas and compatibility levels of a link's source, and has them copied. Not thread-safe. */
 final class SchemaSync {
-    /** Schemas that are registered here get ids so far above the source's that no later or lost one of the source has the same. */
-    static final int RESERVED_IDS = 1_000_000;
-
     /** A new id shows at once that something has changed. Other changes are found only by reading all subjects. */
     private static final long SCAN_PERIOD_MS = 60_000;
 
@@ -38,6 +43,9 @@ final class SchemaSync {
     private final Set<String> compared = new HashSet<>();
 
     private List<Finding> last = List.of();
+    /** The registry of the source, as the last plan saw it. */
+    private RegistryState there = new RegistryState(FeatureTable.EMPTY);
+
     private int highestId;
     private int scannedMaxId = -1;
     private long scannedMs;
@@ -78,8 +86,9 @@ final class SchemaSync {
                 }
             }
             int issued = Math.max(highestId, reader.maxId(highestId));
-            int above = Math.clamp((long) issued + RESERVED_IDS, 0, Math.max(issued, Integer.MAX_VALUE / 2));
-            int reserved = link.getHasReservedIds() ? 0 : above;
+            boolean isFollowed =
+                    link.getOrigins().getRecordsList().contains(context.image().clusterId());
+            int reserved = link.getHasReservedIds() || isFollowed ? 0 : LinkOrigins.above(issued);
             Policy policy = Policy.ofLink(LinkRows.mirrors(context.image(), link), link.getAdopt());
             SchemaCopy.Plan plan = plan(link, here, content.put("maxId", issued), policy, subjects, reserved);
             report.add(new Report(plan.texts(), plan.findings()));
@@ -87,6 +96,7 @@ final class SchemaSync {
                 report.findings().add(Finding.note(SchemaCopy.UNSUPPORTED, "", "Cannot copy " + what, ""));
             }
             if (!dryRun) {
+                storeForeignIds(link, here);
                 context.schemas().apply(plan);
                 if (reserved > 0 && plan.result().maxId() >= reserved) {
                     context.table().changeLink(link.getName(), row -> row.setHasReservedIds(true));
@@ -102,6 +112,52 @@ final class SchemaSync {
         }
         last = List.copyOf(report.findings());
         return report;
+    }
+
+    /** After a run: the link with the ids that have another schema at the source, and without the unconfirmed ones that the source has. */
+    LinkRow.Builder withComparedIds(LinkRow.Builder link, RegistryState here) {
+        var unconfirmed = link.getUnconfirmedSchemaIdsList().stream()
+                .filter(id -> here.hasSchema(id) && !there.hasSchema(id))
+                .toList();
+        var foreign = ids(there, there.subjects(""))
+                .filter(id -> differs(id, here))
+                .sorted()
+                .toList();
+        return link.clearUnconfirmedSchemaIds()
+                .addAllUnconfirmedSchemaIds(unconfirmed)
+                .clearForeignSchemaIds()
+                .addAllForeignSchemaIds(foreign);
+    }
+
+    /** After a run: throws a problem if the schemas of these topics have ids that mean other schemas here. */
+    void requireFreeIds(List<SourceTopic> topics, RegistryState here) {
+        var subjects = topics.stream().flatMap(topic -> Stream.of(topic.name() + "-key", topic.name() + "-value"));
+        List<Integer> taken =
+                ids(there, subjects).filter(id -> differs(id, here)).toList();
+        if (!taken.isEmpty()) {
+            throw new ProblemException(
+                    Fault.POLICY_VIOLATION,
+                    "The topics use schema ids that this cluster has given to other schemas: " + Sentences.list(taken)
+                            + ". Their records would be decoded wrongly. Permanently delete those schemas here, or exclude the topics.");
+        }
+    }
+
+    static Stream<Integer> ids(RegistryState registry, Stream<String> subjects) {
+        return subjects.flatMap(subject -> registry.versions(subject, true))
+                .map(StoredVersion::getId)
+                .distinct();
+    }
+
+    private boolean differs(int id, RegistryState here) {
+        return here.schema(id)
+                .filter(own -> !SchemaIdentity.areEqual(own, there.requireSchema(id)))
+                .isPresent();
+    }
+
+    private void storeForeignIds(LinkRow link, RegistryState here) {
+        if (!withComparedIds(link.toBuilder(), here).build().equals(link)) {
+            context.table().changeLink(link.getName(), row -> withComparedIds(row, here));
+        }
     }
 
     /** After a permanent deletion, the source uses the numbers again. So the newest version that both sides have is always read. */
@@ -170,6 +226,7 @@ final class SchemaSync {
     private SchemaCopy.Plan plan(
             LinkRow link, RegistryState here, ObjectNode content, Policy policy, Set<String> subjects, int reserved) {
         SchemaCopy.Source source = context.schemas().read(content, policy, link.getSourceClusterId(), here);
+        there = source.state();
         var selected = subjects.stream().map(SchemaCopy.Subject::new).toList();
         var scope = new SchemaCopy.Scope(selected, reserved, Map.of());
         return SchemaCopy.plan(here, source, policy, scope, context.schemas().maxBytes());

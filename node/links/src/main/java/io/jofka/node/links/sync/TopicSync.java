@@ -27,6 +27,7 @@ import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.PartitionIncrease;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,9 +154,12 @@ record TopicSync(LinkContext context, LinkRow link, SourceView source) {
     }
 
     private LinkedTopicRow.Builder following(LinkedTopicRow.Builder row, SourceTopic topic) {
+        CopiedConfigs configs = CopiedConfigs.of(topic, context);
+        boolean wasCompacted = TopicSettings.of(row.getConfigsMap()).compact();
+        row.setWasCompacted(row.getWasCompacted() || (wasCompacted && !configs.isCompacted()));
         row.setState(LinkedTopicRow.State.FOLLOWING).clearDetail().clearConfigs();
         row.setPartitions(Math.max(row.getPartitions(), topic.partitionCount()));
-        return row.putAllConfigs(CopiedConfigs.of(topic, context).values());
+        return row.putAllConfigs(configs.values());
     }
 
     /** Gives the topic the partitions and settings of its row. */

@@ -32,7 +32,7 @@ public final class UnknownSchemas {
     public void copy(String name) {
         failedMs.values().removeIf(time -> Math.abs(context.wallMs() - time) > PAUSE_MS);
         for (LinkRow link : LinkRows.links(context.image())) {
-            boolean follows = link.getRegistry()
+            boolean follows = new OriginSync(context).copiesSchemas(link)
                     && !link.getPaused()
                     && !context.copies(link, _ -> true).isEmpty();
             if (follows && Uninterruptibles.tryLockUninterruptibly(lock, MAX_WAIT)) {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class CopyMachineTest {
-    private static final CopyMachine.Topic PLAIN = new CopyMachine.Topic(false, 1_000, 0);
-    private static final CopyMachine.Topic COMPACTED = new CopyMachine.Topic(true, 1_000, 0);
+    private static final CopyMachine.Topic PLAIN = new CopyMachine.Topic(false, false, 1_000, 0);
+    private static final CopyMachine.Topic COMPACTED = new CopyMachine.Topic(true, false, 1_000, 0);
 
     private static ByteBuffer batch(long offset, long value, int leaderEpoch) {
         return new SimBatch(
@@ -79,8 +79,23 @@ final class CopyMachineTest {
     }
 
     @Test
+    void aGapFromAnEarlierCompactionIsNoDivergence() {
+        var last = Optional.of(SourceBatch.read(batch(9, 1, CopyEpochs.asCopy(0)), 0));
+        CopyMachine.Topic noLonger = new CopyMachine.Topic(false, true, 1_000, 0);
+        assertThat(
+                new CopyMachine(10, last).fetched(batch(12, 2, 3), 13, 0, 0, noLonger),
+                instanceOf(CopyStep.Append.class));
+        assertThat(
+                stateOf(new CopyMachine(10, last).fetched(batch(12, 2, 3), 13, 0, 0, PLAIN)),
+                is(LinkedTopicRow.State.DIVERGED));
+        assertThat(
+                adopting().fetched(batch(12, 2, 3), 13, 0, 0, COMPACTED).toString(),
+                containsString("compacted offset 9 away"));
+    }
+
+    @Test
     void anAdoptedCompactedLogHasBeenBehindSinceItsLastBatch() {
-        CopyMachine.Topic adopted = new CopyMachine.Topic(true, 1_000, CopyMachine.NEVER);
+        CopyMachine.Topic adopted = new CopyMachine.Topic(true, false, 1_000, CopyMachine.NEVER);
         long writtenMs = SourceBatch.read(batch(9, 1, 3), 0).header().maxTimestampMs();
         Map.of(999, CopyStep.Append.class, 1_000, CopyStep.Stop.class, -1, CopyStep.Stop.class)
                 .forEach((laterMs, step) -> {

@@ -211,7 +211,7 @@ final class LinkSim {
                         response.highWatermark(),
                         response.start(),
                         arrived.askedMs(),
-                        new CopyMachine.Topic(kind == Kind.COMPACTED, retentionMs, storedCompleteMs));
+                        new CopyMachine.Topic(kind == Kind.COMPACTED, false, retentionMs, storedCompleteMs));
             }
             switch (step) {
                 case CopyStep.Append append
