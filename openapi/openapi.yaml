@@ -4900,13 +4900,13 @@ components:
         name: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,62}$', minLength: 1, maxLength: 63, description: "Also names the file with the connection to the source"}
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "* stands for any text. A name that begins with two underscores needs a pattern that begins so"}
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied. Default: all"}
-        registry: {type: boolean, description: "Copy all schemas of the registry that the file names in schema.registry.url"}
-        acls: {type: boolean, description: "Copy all ACLs of the source"}
+        registry: {type: boolean, description: "Copy all schemas of the registry that the file names in schema.registry.url. By default true if it names one, unless the source copies schemas from this cluster"}
+        acls: {type: boolean, description: "Copy all ACLs of the source. Rejected if the source copies ACLs from this cluster"}
         adopt: {type: boolean, description: "Also follow topics that have records here. They become read-only"}
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "What each broker may copy. By default, or with 0, there is no limit"}
         replicationFactor: {type: integer, format: int32, minimum: 1, maximum: 127, description: "Of new copies"}
         configs: {$ref: '#/components/schemas/StringValues'}
-        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        purpose: {type: string, enum: [migration, standby], description: "A standby copies queues, and follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
         exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
         discard: {type: boolean, description: "With adopt: delete the topics here that have records which the source lacks, and copy them again"}
       example: {name: old, topics: [orders, "pay-*"]}
@@ -4918,8 +4918,9 @@ components:
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Selects further topics. Copies that exist go on"}
         groups: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "The groups whose offsets are copied"}
         registry: {type: boolean, description: "Whether schemas are copied"}
+        acls: {type: boolean, description: "Whether ACLs are copied"}
         bytesPerSecond: {type: integer, format: int64, minimum: 0, description: "0 removes the limit"}
-        purpose: {type: string, enum: [migration, standby], description: "A standby follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
+        purpose: {type: string, enum: [migration, standby], description: "A standby copies queues, and follows all changes of ACLs and schemas while it has copies. A migration, the default, holds some back after its first promotion"}
         exclude: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 249}, description: "Topics that are left out, although they match"}
       example: {paused: true}
     Finding:

@@ -1,6 +1,7 @@
 package io.jofka.node.queues;
 
 import io.jofka.node.groups.Groups;
+import io.jofka.node.links.state.LinkedQueues;
 import io.jofka.node.queues.coordinator.QueueAdmin;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
@@ -13,6 +14,7 @@ import io.jofka.node.queues.rest.QueuesResource;
 import io.jofka.node.queues.rest.RecordListing;
 import io.jofka.node.queues.rest.ScheduleImports;
 import io.jofka.node.queues.rest.WorkerRoutes;
+import io.jofka.node.queues.standby.StandbyQueues;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
@@ -93,6 +95,7 @@ public final class Queues implements NodeFeature {
                 name -> coordination.catalog().known(name).map(QueueRef::topics).orElse(List.of()));
         extensions.kafkaApis(ShareApis.of(platform, admin));
         extensions.provide(QueueAdmin.class, admin).provide(Destinations.class, destinations);
+        extensions.provide(LinkedQueues.class, new StandbyQueues(admin));
         WorkerRoutes workers = new WorkerRoutes(platform, coordination);
         RecordListing listing = new RecordListing(platform, admin);
         extensions

@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /** What the features serve. They register it while they are created, on one thread. */
 public final class Extensions {
@@ -39,6 +41,11 @@ public final class Extensions {
         apis.addAll(more);
     }
 
+    /** Replaces the APIs that earlier features have added. */
+    public void changeKafkaApis(UnaryOperator<ServedApi<?>> change) {
+        apis.replaceAll(change);
+    }
+
     /** Adds a type of key to FindCoordinator. */
     public void coordinatorKeyType(int id, CoordinatorKeyType type) {
         Invariant.check(keyTypes.put((byte) id, type) == null, "key type %d is registered twice", id);
@@ -53,6 +60,11 @@ public final class Extensions {
     public <T> Extensions provide(Class<T> type, T service) {
         Invariant.check(injectable.put(type, service) == null, "%s is provided twice", type);
         return this;
+    }
+
+    /** The service of an earlier feature that implements an interface of a later one. */
+    public <T> T provided(Class<T> type) {
+        return type.cast(Objects.requireNonNull(injectable.get(type), type.getName()));
     }
 
     /** Adds a service that handles everything below a path. */

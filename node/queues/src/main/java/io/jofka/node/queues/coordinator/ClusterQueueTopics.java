@@ -2,6 +2,7 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.QueueTopics;
 import java.util.Objects;
@@ -25,6 +26,8 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     @Override
     protected boolean isValidFor(ClusterImage before, ClusterImage after) {
         return after.table(QueueCatalog.TABLE).revision() == revision()
+                && after.table(FeatureTable.LINKS).revision()
+                        == before.table(FeatureTable.LINKS).revision()
                 && super.isValidFor(before, after)
                 && after.changedTopics(before).orElseThrow().stream()
                         .allMatch(id -> before.topic(id)
@@ -48,7 +51,10 @@ final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
     public Optional<Defined> queue(long id) {
         return Optional.ofNullable(rows.names().get(id))
                 .map(name -> new Defined(
-                        name, Objects.requireNonNull(rows.byName().get(name)), catalog.settings(image, name)));
+                        name,
+                        Objects.requireNonNull(rows.byName().get(name)),
+                        catalog.settings(image, name),
+                        catalog.isOnStandby(image, name)));
     }
 
     @Override

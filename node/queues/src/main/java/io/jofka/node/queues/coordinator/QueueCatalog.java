@@ -3,6 +3,8 @@ package io.jofka.node.queues.coordinator;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.links.proto.LinkedTopicRow;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.FeatureTable;
@@ -113,7 +115,8 @@ public final class QueueCatalog {
                 Boolean.parseBoolean(value.apply(QueueConfigs.DELAYS)),
                 Boolean.parseBoolean(value.apply(QueueConfigs.KEEP_DEAD)),
                 value.apply(QueueConfigs.ORDER).equals("key"),
-                Boolean.parseBoolean(value.apply(QueueConfigs.PAUSED)),
+                Boolean.parseBoolean(value.apply(QueueConfigs.PAUSED))
+                        || standbyRows(image, queue).anyMatch(row -> !row.getIsRehearsal()),
                 value.apply(QueueConfigs.DEAD_LETTER_TOPIC),
                 Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)),
                 Long.parseLong(value.apply(QueueConfigs.HOLD_DEAD)),
@@ -124,6 +127,25 @@ public final class QueueCatalog {
                         Integer.parseInt(value.apply(QueueConfigs.CONCURRENCY)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE)),
                         Integer.parseInt(value.apply(QueueConfigs.RATE_PERIOD))));
+    }
+
+    /** Whether a standby link has not promoted one of its topics, or only for a rehearsal. It then calls no webhook and fires no schedule. */
+    public boolean isOnStandby(String queue) {
+        return isOnStandby(images.current(), queue);
+    }
+
+    boolean isOnStandby(ClusterImage image, String queue) {
+        return standbyRows(image, queue).findAny().isPresent();
+    }
+
+    private Stream<LinkedTopicRow> standbyRows(ClusterImage image, String queue) {
+        Definition definition = image.table(FeatureTable.LINKS).rows().isEmpty()
+                ? null
+                : rows(image).byName().get(queue);
+        return definition == null
+                ? Stream.empty()
+                : definition.getSourcesList().stream()
+                        .flatMap(source -> LinkRows.standbyRow(image, source.getTopic()).stream());
     }
 
     public TopicSettings settings(TopicImage topic) {

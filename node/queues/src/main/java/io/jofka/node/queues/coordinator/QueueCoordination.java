@@ -107,7 +107,7 @@ public final class QueueCoordination implements AutoCloseable {
     public void start() {
         router.start();
         platform.images().onChange((_, _) -> {
-            monitor.retain(this::isCoordinatedHere);
+            monitor.retain(queue -> isCoordinatedHere(queue) && !catalog.isOnStandby(queue));
             holds.retain(this::isCoordinatedHere);
         });
         holds.start();
@@ -126,7 +126,9 @@ public final class QueueCoordination implements AutoCloseable {
                 threads.execute(() -> report.accept(newRequest(name, queue).setFired(scheduled.fire(name, due))));
             case QueueAction.Report(String name, Description counts, Hold hold) -> {
                 if (isCoordinatedHere(name)) {
-                    monitor.report(name, withPush(name, counts, false));
+                    if (!catalog.isOnStandby(name)) {
+                        monitor.report(name, withPush(name, counts, false));
+                    }
                     holds.report(name, hold)
                             .filter(before -> before.getRevision() == hold.getRevision()
                                     && before.getFromCount() > 0

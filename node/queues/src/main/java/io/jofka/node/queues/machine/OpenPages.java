@@ -78,7 +78,7 @@ record OpenPages(QueueState queue) {
     }
 
     private Outcome<Reply.Builder> restore(PartitionState partition, OpenPage page) {
-        if (!queue.settings().paused() || !queue.hasCapacity()) {
+        if (!(queue.settings().paused() || queue.defined().isOnStandby()) || !queue.hasCapacity()) {
             return Outcome.rejected(
                     Fault.PRECONDITION_FAILED, queue.hasCapacity() ? "The queue must be paused." : queue.whyFull());
         } else if (page.getSerializedSize() > 2 * PAGE_BYTES

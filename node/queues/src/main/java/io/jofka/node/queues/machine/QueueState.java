@@ -297,10 +297,12 @@ final class QueueState {
 
     private void forget(PartitionState partition) {
         isSummaryDirty = true;
-        summary.setExpired(summary.getExpired()
-                + partition.expired
-                + partition.backlog()
-                + partition.open.stream().mapToLong(run -> run.count).sum());
+        if (defined == null || !defined.isOnStandby()) {
+            summary.setExpired(summary.getExpired()
+                    + partition.expired
+                    + partition.backlog()
+                    + partition.open.stream().mapToLong(run -> run.count).sum());
+        }
         seek(partition, 0);
         partitions.remove(partition.id);
     }

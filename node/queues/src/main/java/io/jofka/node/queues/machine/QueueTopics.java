@@ -8,8 +8,12 @@ import java.util.function.LongUnaryOperator;
 
 /** The topics and the queues of the cluster. Immutable. */
 public interface QueueTopics extends Topics {
-    /** What the metadata says about a queue. */
-    record Defined(String name, Definition definition, QueueSettings settings) {}
+    /**
+     * What the metadata says about a queue.
+     *
+     * @param isOnStandby whether the promotion of a link will replace its state
+     */
+    record Defined(String name, Definition definition, QueueSettings settings, boolean isOnStandby) {}
 
     /** Queues with a higher id were created after this view. */
     long revision();

@@ -43,7 +43,8 @@ record Resets(QueueState queue, Seek request, long nowMs) {
     }
 
     private Outcome<Reply.Builder> move(Reply.Builder reply, BiConsumer<PartitionState, Start> move) {
-        if (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty()) {
+        // no worker may hold up a failover
+        if (!queue.defined().isOnStandby() && (!queue.members.all().isEmpty() || !queue.open.locks.isEmpty())) {
             return Outcome.rejected(
                     Fault.NON_EMPTY_GROUP,
                     "The queue has members or locked records. Pause it, stop its share consumers, and wait for the running jobs.");
@@ -59,6 +60,10 @@ record Resets(QueueState queue, Seek request, long nowMs) {
         }
         request.getOffsetsList()
                 .forEach(to -> move.accept(Objects.requireNonNull(queue.find(to.getPartition())), to.getStart()));
+        if (queue.defined().isOnStandby()) {
+            // the source has had those jobs
+            request.getOffsetsList().forEach(to -> Objects.requireNonNull(queue.find(to.getPartition())).expired = 0);
+        }
         // in case the log has lost records
         queue.partitions.values().forEach(queue::markDirty);
         queue.open.dropFreeSlots();

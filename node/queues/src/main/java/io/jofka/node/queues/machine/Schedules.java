@@ -244,7 +244,10 @@ final class Schedules {
     }
 
     private long waitMs(ClockReading now) {
-        return byWake.isEmpty() || firing >= MAX_FIRING || now.ms() < heldUntilMs
+        return byWake.isEmpty()
+                        || firing >= MAX_FIRING
+                        || now.ms() < heldUntilMs
+                        || queue.defined().isOnStandby()
                 ? QueueMachine.TICK_MS
                 : Math.clamp(byWake.getFirst().wakeMs - now.wallMs(), 0, QueueMachine.TICK_MS);
     }

@@ -87,6 +87,7 @@ public final class PushWorkers implements AutoCloseable {
         List<QueueRef> all = closed ? List.of() : queues.catalog().all();
         all.stream()
                 .filter(queue -> queue.definition().hasPush() && queues.isCoordinatedHere(queue.name()))
+                .filter(queue -> !queues.catalog().isOnStandby(queue.name()))
                 .forEach(queue -> wanted.put(queue.name(), queue));
         Map<Long, List<Attempt>> attempts = new HashMap<>();
         ending.values().removeIf(CompletableFuture::isDone);

@@ -5,7 +5,6 @@ import io.jofka.api.model.QueueSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -109,12 +108,7 @@ record QueueChanges(Platform platform, QueueAdmin admin) {
     private void rejectRepeatedJobs(String name, List<String> topics) {
         Optional<String> reason = new DeletedQueues(admin)
                 .formerTopic(name, topics)
-                .map(topic -> "A deleted queue of this name has finished jobs of topic " + topic)
-                .or(() -> topics.stream()
-                        .filter(topic ->
-                                LinkRows.isFromStandbyLink(platform.images().current(), topic))
-                        .findFirst()
-                        .map(topic -> "Another site may have finished jobs of topic " + topic));
+                .map(topic -> "A deleted queue of this name has finished jobs of topic " + topic);
         if (reason.isPresent()) {
             throw ProblemException.at(
                     Fault.POLICY_VIOLATION,

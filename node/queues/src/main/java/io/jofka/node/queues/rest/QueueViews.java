@@ -88,7 +88,7 @@ record QueueViews(Platform platform, QueueCoordination queues) {
                 known.getExpired(),
                 TimeUnit.MILLISECONDS.toSeconds(known.getOldestMs()),
                 text(known.getBlocked()),
-                Boolean.parseBoolean(configs.get(QueueConfigs.PAUSED.name())),
+                queues.catalog().settings(queue.name()).paused(),
                 known.getMembersCount(),
                 queues.coordinator(queue.name()),
                 configs,

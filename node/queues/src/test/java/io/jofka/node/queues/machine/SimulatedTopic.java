@@ -80,7 +80,8 @@ final class SimulatedTopic {
                         settings.sessionMs(),
                         settings.holdDeadMs(),
                         settings.holdFinishedMs(),
-                        limits));
+                        limits),
+                false);
         return new QueueTopics() {
             @Override
             public LongUnaryOperator dueTimes(String cron, String zone) {

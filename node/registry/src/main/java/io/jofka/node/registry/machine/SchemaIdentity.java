@@ -23,7 +23,7 @@ public final class SchemaIdentity {
                 .encodeToString(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static boolean areEqual(StoredSchema one, StoredSchema other) {
+    public static boolean areEqual(StoredSchema one, StoredSchema other) {
         return identity(one).equals(identity(other));
     }
 
