@@ -305,11 +305,13 @@ final class QueueState {
 
     private void forget(PartitionState partition) {
         isSummaryDirty = true;
+        if (defined == null || !defined.isOnStandby()) {
         long lost = partition.expired
                 + partition.backlog()
                 + partition.open.stream().mapToLong(run -> run.count).sum();
         summary.setExpired(summary.getExpired() + lost)
                 .putRestorable(partition.topic, summary.getRestorableOrDefault(partition.topic, 0) + lost);
+        }
         seek(partition, 0);
         partitions.remove(partition.id);
     }
