@@ -455,7 +455,7 @@ paths:
         and an `idempotencyKey`. The same request with that `Idempotency-Key` stores the rest. Send a key of your own to
         continue after a broken connection too.
       parameters:
-        - {name: format, in: query, description: "How the file holds records. By default csv for text/csv and for parameters of tables, and otherwise lines, or values for JSON that spans lines. auto takes what the name and the content suggest", schema: {type: string, enum: [auto, lines, csv, tsv, values, json, whole]}}
+        - {name: format, in: query, description: "How the file holds records. By default (auto), the media type, the other parameters, the name and the content decide", schema: {type: string, enum: [auto, lines, csv, tsv, values, json, whole]}}
         - {name: name, in: query, description: "Name of the file, as a hint at its format", schema: {type: string, maxLength: 1000}}
         - {name: encoding, in: query, description: "Such as windows-1252. By default UTF-8, or what a byte order mark says", schema: {type: string, maxLength: 64}}
         - {name: keySeparator, in: query, description: "Separates the key from the value in each line", schema: {type: string, maxLength: 1000}}
@@ -472,7 +472,8 @@ paths:
         - {name: timeZone, in: query, description: "The zone of times without an offset, such as UTC or Europe/Berlin", schema: {type: string, maxLength: 64}}
         - {name: key, in: query, description: "Key for records that have none", schema: {type: string, maxLength: 65536}}
         - {name: partition, in: query, description: "Partition of all records", schema: {type: integer, format: int32, minimum: 0}}
-        - {name: repartition, in: query, description: "Let the keys of a dump choose their partitions", schema: {type: boolean}}
+        - {name: repartition, in: query, description: "Whether the keys of saved records choose their partitions. By default they do, unless the file shows that their topic had as many partitions", schema: {type: boolean}}
+        - {name: acceptDoubtful, in: query, description: "Load what looks damaged or like no record, such as short rows, totals, rounded ids, a table without rows, or a dump that ends early", schema: {type: boolean}}
         - {name: header, in: query, description: "NAME=VALUE adds a header to all records", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
         - {name: tombstones, in: query, description: "Store empty values as tombstones", schema: {type: boolean}}
         - {name: valueSchemaId, in: query, description: "Encode the values with this schema", schema: {type: integer, format: int32, minimum: 0}}
@@ -508,7 +509,7 @@ paths:
       parameters:
         - {name: type, in: query, description: "By default CSV, or what Accept asks for", schema: {type: string, enum: [csv, json]}}
         - {name: raw, in: query, description: "Save the stored bytes, as a dump that loads again", schema: {type: boolean, default: false}}
-        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers and _topic", schema: {type: string, maxLength: 8192}}
+        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers, _partitionCount, _keySchema, _valueSchema and _topic. By default all of these but _topic, which load as the same records", schema: {type: string, maxLength: 8192}}
         - {name: heading, in: query, description: "Whether CSV has a row with the names of its columns", schema: {type: boolean}}
         - {name: spreadsheet, in: query, description: "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text", schema: {type: boolean}}
         - {name: records, in: query, description: "Save these records instead of a search, as PARTITION:OFFSET or PARTITION:FIRST-LAST, separated by commas", schema: {type: string, maxLength: 8192}}
@@ -4062,6 +4063,9 @@ components:
         valueSchemaId: {type: integer, format: int32, description: Schema with which the value was decoded}
         valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
         valueError: {type: string, description: Why the value could not be decoded}
+        keySchemaGuid: {type: string, description: "In a saved file, what identifies the schema of the key in all clusters"}
+        valueSchemaGuid: {type: string, description: The same for the value}
+        partitionCount: {type: integer, format: int32, description: "In a saved file, the partitions that the topic had. Present if the record has a key"}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         origin: {$ref: '#/components/schemas/DeadLetterOrigin'}
         valueTruncated: {type: boolean, description: Whether the value was truncated to maxValueBytes}

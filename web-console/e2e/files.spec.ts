@@ -98,13 +98,9 @@ for (const { name, versions, content, options, expected } of files) {
     writeFileSync(path, content);
     await topicWith(request, topic, versions);
 
-    const query = new URLSearchParams([
-      ['format', 'auto'],
-      ['name', name],
-      ...options.map(([key, value]) => [key, value]),
-    ]);
+    const query = new URLSearchParams([['name', name], ...options.map(([key, value]) => [key, value])]);
     curl(`${topic}/records/file?${query}`, '--data-binary', `@${path}`);
-    jofka(['produce', topic, path, '-f', 'auto', ...options.flatMap(([key, value]) => [optionOf(key), value])]);
+    jofka(['produce', topic, path, ...options.flatMap(([key, value]) => [optionOf(key), value])]);
     await open(page, `/topics/${topic}/messages?file=load`);
     await page.getByLabel('File', { exact: true }).setInputFiles(path);
     for (const [, value, label] of options) {

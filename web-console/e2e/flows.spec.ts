@@ -65,7 +65,7 @@ test('load the CSV of a spreadsheet, and save the topic without formulas', async
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   const saved = readFileSync(await (await download).path(), 'utf8');
   expect(saved).toContain(`,"'=1+1",`);
-  expect(saved).toContain(',18,18,"Müller","{""id"":""18"",""note"":""Müller""}"\r\n');
+  expect(saved).toContain(',18,18,"Müller","{""id"":""18"",""note"":""Müller""}",,');
   // With one replica, it would stay offline when a later test kills its node.
   await expect(await request.delete(`${url()}/api/v1/topics/${topic}`)).toBeOK();
 });

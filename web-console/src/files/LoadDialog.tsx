@@ -32,7 +32,7 @@ export default function LoadDialog({ topic, close }: { topic: string; close: () 
   const values = useEncoding('value', schemas.data?.value);
   const [file, setFile] = useState<File>();
   const [options, setOptions] = useState<LoadQuery>({});
-  const query: LoadQuery = { format: 'auto', name: file?.name, ...options, ...values.query, ...values.members };
+  const query: LoadQuery = { name: file?.name, ...options, ...values.query, ...values.members };
   const identity = JSON.stringify([topic, file?.size, file?.lastModified, query]);
   const settled = useSettled(identity);
   const preview = useQuery({

@@ -29,6 +29,12 @@ const orders = [
   ['ymd', 'ymd: 26/01/31'],
 ] as const;
 
+const partitions = [
+  ['', 'As in the file, if their number is the same'],
+  ['true', 'The keys choose'],
+  ['false', 'As in the file'],
+] as const;
+
 const zones = [
   ...new Set(['UTC', Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf('timeZone')]),
 ];
@@ -57,13 +63,7 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
     </Field>
   );
   const isTable = format === 'csv';
-  const isDump = format === 'json' || (isTable && columns.length === 0);
-  const nullText = query.null?.find(Boolean) ?? '';
-  const isEmptyNull = query.null?.includes('') ?? false;
-  const setNulls = (text: string, includesEmpty: boolean) => {
-    const nulls = [...(text ? [text] : []), ...(includesEmpty ? [''] : [])];
-    set({ null: nulls.length > 0 ? nulls : undefined });
-  };
+  const hasPartitions = format === 'json' || (isTable && (columns.length === 0 || columns.includes('_partition')));
   return (
     <>
       <div className="pair">
@@ -96,9 +96,13 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
           {select('timeZone', [['', 'As the times show'], ...zones.map((zone) => [zone, zone] as const)])}
         </div>
       )}
-      {isDump && (
-        <Checkbox checked={query.repartition ?? false} change={(chosen) => set({ repartition: chosen || undefined })}>
-          {labels.repartition}
+      {hasPartitions && select('repartition', partitions)}
+      {format !== 'whole' && (
+        <Checkbox
+          checked={query.acceptDoubtful ?? false}
+          change={(chosen) => change({ ...query, acceptDoubtful: chosen || undefined })}
+        >
+          {labels.acceptDoubtful}
         </Checkbox>
       )}
       {isTable && (
@@ -119,12 +123,9 @@ export function LoadOptions({ query, format, columns, isTyped, change }: LoadOpt
                 <Input value={query.columns ?? ''} change={(names) => set({ columns: names || undefined })} />
               </Field>
               <Field label={labels.null} hint="Cells with this text have no value, such as NULL">
-                <Input value={nullText} change={(text) => setNulls(text, isEmptyNull)} />
+                <Input value={query.null?.[0] ?? ''} change={(text) => set({ null: text ? [text] : undefined })} />
               </Field>
             </div>
-            <Checkbox checked={isEmptyNull} change={(chosen) => setNulls(nullText, chosen)}>
-              {labels['null=']}
-            </Checkbox>
             <Checkbox checked={query.quotes === false} change={(isText) => set({ quotes: isText ? false : undefined })}>
               {labels.quotes}
             </Checkbox>

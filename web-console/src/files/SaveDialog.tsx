@@ -22,20 +22,23 @@ const formats = [
 
 const MAX_FIELDS = 100;
 
-/** The chosen fields, or else those of the listed records and the whole value, since others may have more. */
+const BEFORE_FIELDS = ['_timestamp', '_partition', '_offset', '_key'];
+
+/** With these, a load gives the records back. */
+const WHOLE_RECORD = ['_value', '_headers', '_partitionCount', '_keySchema', '_valueSchema'];
+
+/** The chosen fields, or else those of the listed records, and then the whole record. */
 function defaultColumns(chosen: string[][], listed: LogRecord[]): string {
   const found = listed.flatMap((record) => {
     const tree = treeOfValue(record);
     return tree && 'members' in tree && !tree.isArray ? tree.members.map(([name]) => name) : [];
   });
-  const fields =
-    chosen.length > 0 ? chosen.map((path) => path.join('.')) : [...[...new Set(found)].slice(0, MAX_FIELDS), '_value'];
+  const fields = chosen.length > 0 ? chosen.map((path) => path.join('.')) : [...new Set(found)].slice(0, MAX_FIELDS);
+  const properties = [...BEFORE_FIELDS, ...WHOLE_RECORD];
   return [
-    '_timestamp',
-    '_partition',
-    '_offset',
-    '_key',
-    ...fields.filter((name) => name && !name.includes(',')),
+    ...BEFORE_FIELDS,
+    ...fields.filter((name) => name && name === name.trim() && !name.includes(',') && !properties.includes(name)),
+    ...WHOLE_RECORD,
   ].join();
 }
 
@@ -101,7 +104,7 @@ export default function SaveDialog({ search, selected, listed, close }: SaveDial
       {format === 'csv' && (
         <Field
           label="Columns"
-          hint="Fields such as customer.id, and _timestamp, _partition, _offset, _key, _value or _headers"
+          hint="Fields such as customer.id. With the columns that begin with _, a load gives the same records"
         >
           <Input value={columns} change={setColumns} />
         </Field>

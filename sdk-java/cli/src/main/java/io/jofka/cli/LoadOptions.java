@@ -28,7 +28,7 @@ final class LoadOptions {
             names = {"-f", "--format"},
             paramLabel = "FORMAT",
             description =
-                    "lines (default): one value per line; csv or tsv: one JSON object per row; values: one per JSON value or element of an array; json: records with key, value, headers, partition and timestamp, as consume, REST and kcat -J print them; whole: one record per file; auto: what the file seems to be.")
+                    "auto (default): what the name and the content show; lines: one value per line; csv or tsv: one JSON object per row; values: one per JSON value or element of an array; json: records with key, value, headers, partition and timestamp, as consume, REST and kcat -J print them; whole: one record per file.")
     private @Nullable Format format;
 
     @Option(
@@ -108,11 +108,20 @@ final class LoadOptions {
     @Option(
             names = "--null",
             paramLabel = "TEXT",
-            description = "Cells of CSV with this text, such as NULL or '', have no value; can be repeated.")
+            description = "Cells of CSV with this text, such as NULL, have no value; can be repeated.")
     private List<String> nulls = List.of();
 
     @Option(names = "--repartition", description = "Let the keys of a dump choose their partitions.")
     private boolean repartitions;
+
+    @Option(names = "--no-repartition", description = "Keep the partition numbers of a dump.")
+    private boolean keepsPartitions;
+
+    @Option(
+            names = "--accept-doubtful",
+            description =
+                    "Load what looks damaged or like no record: short rows, totals, rounded ids, a table without rows, a dump that ends early.")
+    private boolean acceptsDoubtful;
 
     @Option(
             names = {"-k", "--key"},
@@ -179,6 +188,7 @@ final class LoadOptions {
     /** @param found the format that the node has found in an earlier part of the input */
     String query(Optional<String> found) {
         Usage.rejectIf(hasDecimalPoints && decimalSeparator != null, "--decimal-point excludes --decimal-separator");
+        Usage.rejectIf(repartitions && keepsPartitions, "--repartition excludes --no-repartition");
         StringJoiner query = new StringJoiner("&");
         BiConsumer<String, @Nullable Object> add = (name, value) -> {
             if (value != null) {
@@ -199,7 +209,8 @@ final class LoadOptions {
         renames.forEach(pair -> add.accept("rename", pair));
         dropped.forEach(column -> add.accept("drop", column));
         nulls.forEach(text -> add.accept("null", text));
-        add.accept("repartition", repartitions ? "true" : null);
+        add.accept("repartition", repartitions ? "true" : keepsPartitions ? "false" : null);
+        add.accept("acceptDoubtful", acceptsDoubtful ? "true" : null);
         add.accept("key", key);
         add.accept("partition", partition);
         headers.forEach(pair -> add.accept("header", pair));

@@ -25,8 +25,8 @@ import picocli.CommandLine.ParentCommand;
             "%nExamples:",
             "  echo hello | jofka produce greetings",
             "  jofka produce orders --key-separator : orders.txt",
-            "  jofka produce orders -f csv --key-field id orders.csv",
-            "  jofka consume orders -f json -e | jofka produce copy -f json"
+            "  jofka produce orders --key-field id orders.csv",
+            "  jofka consume orders -f json -e | jofka produce copy"
         })
 final class ProduceCommand implements Callable<Integer> {
     private static final Path STANDARD_INPUT = Path.of("-");

@@ -5,7 +5,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.tests.harness.Await;
@@ -100,6 +102,19 @@ class FilesIT {
                                 .replace("'n','type':'int'", "'n','type':'double'"));
         Files.writeString(folder.resolve("rows.csv"), "n,day\n1.250,31.01.2026\n");
         assertThat(cli.run("produce german -f csv DIR/rows.csv").failed(5), containsString("1.250 or 1250"));
+    }
+
+    @Test
+    void adviceFitsTheFault() {
+        TypedTopic topic = TypedTopic.create(node.api(), "advice", 1, "");
+        topic.register("-value", order(""));
+        assertThat(load(node.api(), "advice", "n\n1\nNULL\n").text(), containsString("[\"null=NULL\"]"));
+        assertThat(load(node.api(), "advice", "n\n1\nmany\n").text(), not(containsString("suggestions")));
+        assertThat(topic.post("/records/file?format=lines", "[{'n':1}]").text(), containsString("[\"format=values\"]"));
+        topic.post("/records/file", "[{'n':1},{'n':2}]").orFail();
+        topic.post("/records/file?format=json", "{'value':{'n':3}}").orFail();
+        assertThat(topic.column("value"), contains("{'n':1}", "{'n':2}", "{'n':3}"));
+        assertThat(topic.column("valueSchemaId"), not(hasItem("")));
     }
 
     @Test

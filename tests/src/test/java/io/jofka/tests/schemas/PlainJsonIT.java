@@ -294,11 +294,11 @@ class PlainJsonIT {
         TypedTopic topic = typed("columns");
         topic.register(
                 "-value", order(",{'name':'s','type':['null','string']},{'name':'d','type':'string','default':'x'}"));
-        Files.writeString(folder.resolve("rows.csv"), "N,extra,s,d\n1,a,NULL,NULL\n2,b,,\n");
+        Files.writeString(folder.resolve("rows.csv"), "N,extra,s,d\n1,a,NULL,NULL\n2,b,,\n3,c,\"\",\"\"\n");
         new EmbeddedCli(node.rest(), folder)
                 .run("produce columns --rename N=n --drop extra --null NULL DIR/rows.csv")
                 .ok();
-        assertThat(topic.column("value"), contains("{'n':1,'s':null,'d':'x'}", "{'n':2,'s':'','d':''}"));
+        assertThat(topic.column("value"), contains("{'n':1,'s':null,'d':'x'}", "{'n':2,'s':null,'d':''}", "{'n':3,'s':'','d':''}"));
     }
 
     @ParameterizedTest

@@ -243,7 +243,7 @@ class TypedCommandsIT {
             assertThat(cli.run("consume " + format + " -e -f json").ok(), is(dump.replace("plain", format)));
         }
         assertThat(
-                cli.feed(dump + json("{'value':{'id':'a','total':1}}"), "produce json -f json")
+                cli.feed(dump + json("{'offset':3,'value':{'id':'a','total':1}}"), "produce json -f json")
                         .failed(6),
                 containsString("Line 4"));
     }

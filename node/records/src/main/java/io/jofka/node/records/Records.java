@@ -101,7 +101,7 @@ public final class Records implements NodeFeature {
                         log.offsets(),
                         search));
         CopyRoute copy = new CopyRoute(platform.data(), platform.images(), log, search, targets, produce);
-        LoadRoute load = new LoadRoute(platform.data(), platform.images(), produce, directory);
+        LoadRoute load = new LoadRoute(platform.data(), produce, directory);
         SaveRoute save = new SaveRoute(platform.data(), platform.images(), log, search);
         extensions
                 .routes()

@@ -33,6 +33,12 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
         return !renames.isEmpty() || !dropped.isEmpty() || !nulls.isEmpty();
     }
 
+    /** Also leaves out these columns. */
+    ColumnMapping without(Set<String> columns) {
+        return new ColumnMapping(
+                renames, Stream.concat(dropped.stream(), columns.stream()).toList(), nulls);
+    }
+
     /** The field of each column, or null for one that is dropped. Throws {@link InvalidFile} if the options do not fit the header. */
     List<@Nullable String> fields(List<String> columns, Columns schema, Notes notes) {
         Stream.concat(renames.keySet().stream(), dropped.stream()).forEach(name -> require(columns, name, ""));
@@ -60,7 +66,7 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
             InvalidFile.throwIf(
                     !dropped.contains(column) && fields.contains(field), "Two columns would be named '" + field + "'.");
             if (!dropped.contains(column) && !schema.types().containsKey(field)) {
-                requireTopLevel(field, schema, notes);
+                requireTopLevel(field, schema);
             }
             fields.add(dropped.contains(column) ? null : field);
         }
@@ -72,15 +78,12 @@ record ColumnMapping(Map<String, String> renames, List<String> dropped, List<Str
     }
 
     /** A saved file can have columns that are no members at the top of its values. */
-    private static void requireTopLevel(String column, Columns schema, Notes notes) {
+    private static void requireTopLevel(String column, Columns schema) {
         String parent = column.replaceFirst("\\..*", "");
         InvalidFile.throwIf(
                 schema.types().containsKey(parent),
                 "The column '" + column + "' is a member of the field '" + parent
                         + "'. Give that field as JSON in one column, as it is saved in the column " + parent + ".");
-        if (CsvPrinter.PROPERTIES.contains(column)) {
-            notes.add("The column " + column + " becomes a member of the values, unless it is left out.", "drop");
-        }
     }
 
     /** A JSON Schema accepts other columns beside its properties, so only their case may differ. */

@@ -8,7 +8,7 @@ final class CsvCells {
     private static final Pattern FORMULA =
             Pattern.compile("'*+([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*+[-=+@\uff1d\uff0b\uff0d\uff20])");
 
-    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("-?\\d++(\\.\\d++)?([eE][+-]?\\d++)?|\\w*+");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("-?\\d++(\\.\\d++)?([eE][+-]?\\d++)?|\\w++");
 
     /** What a spreadsheet would turn into a number, a date or a time: 007, 12E3, 1/2, 1.10, 10:30 and long ids. */
     private static final String CONVERTED = "-?\\d[\\d.,:/ eE%-]{0,200}";
@@ -20,11 +20,33 @@ final class CsvCells {
     /** Spreadsheets round numbers to 15 digits, and save integers of 12 or more with an exponent. */
     private static final Pattern LONG_NUMBER = Pattern.compile("-?(\\d{12,}|[\\d.]{17,})");
 
+    private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d{1,14})?E\\+0?[1-9]\\d");
+
+    private static final Pattern TOTALS = Pattern.compile(
+            "(?iu)\\s*((grand |sub-? ?)?totale?s?|totaal|sum|(zwischen)?summe|gesamt(summe|ergebnis)?|total général|total general)\\s*(\\(.*\\))?:?\\s*");
+
     private CsvCells() {}
 
-    /** Text that a spreadsheet would run as a formula gets an apostrophe in front. */
+    /** Whether the text is a long number as a spreadsheet shortens it, such as 4.01234E+12. */
+    static boolean looksRounded(String text) {
+        return text.indexOf('+') > 0 && ROUNDED.matcher(text).matches();
+    }
+
+    /** Whether programs or people write this text where there is no value. */
+    static boolean looksLikeNull(String text) {
+        return text.matches("(?i)#?n/?a|#nv|null|\\(null\\)|nil|none|nan|\\\\N|--?|\\?");
+    }
+
+    static boolean looksLikeTotals(String text) {
+        return TOTALS.matcher(text).matches();
+    }
+
+    /**
+     * Text that a spreadsheet would run as a formula gets an apostrophe in front. Quotes tell empty text from null, and mark
+     * text that a load would otherwise doubt.
+     */
     static String escape(String text) {
-        if (NEEDS_NO_QUOTES.matcher(text).matches()) {
+        if (NEEDS_NO_QUOTES.matcher(text).matches() && !looksRounded(text) && !looksLikeTotals(text)) {
             return text;
         }
         return '"' + (FORMULA.matcher(text).lookingAt() ? "'" : "") + text.replace("\"", "\"\"") + '"';

@@ -3,26 +3,31 @@ package io.jofka.node.records.files;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import de.siegmar.fastcsv.reader.FieldModifier;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where the table is in a CSV file, found from its first rows.
  *
  * @param headerLine the line at which the header begins; a title may be above it
  * @param isPadded whether spaces surround the cells
- * @param hasNumbers whether the rows have numbers, which shows that the header is one
+ * @param isCertain whether the header certainly is one: the rows have numbers, or it is that of saved records
  */
-record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasNumbers) {
+record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean isCertain) {
     /** Begins and ends a code block in Markdown. */
     static final String FENCE = "```";
 
@@ -33,14 +38,38 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
     private static final Pattern DECLARED = Pattern.compile("\"?sep=(.)\"?\\R");
     private static final int SAMPLE_ROWS = 200;
 
-    static CsvReader<CsvRecord> reader(char delimiter, boolean hasQuotes, Reader text) {
+    /** @param quoted gets the cells of each row that have quotes */
+    static CsvReader<CsvRecord> reader(char delimiter, boolean hasQuotes, Reader text, BitSet quoted) {
+        FieldModifier notingQuotes = new FieldModifier() {
+            @Override
+            public String modify(long line, int index, boolean isQuoted, String cell) {
+                if (index == 0) {
+                    quoted.clear();
+                }
+                quoted.set(index, isQuoted);
+                return cell;
+            }
+        };
         return CsvReader.builder()
                 .fieldSeparator(delimiter)
                 .quoteCharacter(hasQuotes ? '"' : NO_QUOTE)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .trimWhitespacesAroundQuotes(true)
-                .ofCsvRecord(text);
+                .build(CsvRecordHandler.of(handler -> handler.fieldModifier(notingQuotes)), text);
+    }
+
+    /** The delimiter, if the first line is the header of saved records. A spreadsheet may have replaced their commas. */
+    static Optional<Character> savedDelimiter(String sample) {
+        String first = sample.lines().findFirst().orElse("");
+        return Stream.of(',', ';', '\t')
+                .filter(delimiter -> {
+                    List<String> names = List.of(first.replace("\"", "").split(delimiter.toString(), -1));
+                    return CsvDump.isHeader(names)
+                            || (names.stream().anyMatch(PropertyColumns::isProperty)
+                                    && !first.matches(".*[{\\[].*"));
+                })
+                .findFirst();
     }
 
     /** Throws {@link InvalidFile} if it is not clear which row is the header. */
@@ -50,6 +79,10 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         Integer headerLine = given.headerLine();
         long first = headerLine != null ? headerLine : declared.lookingAt() || sample.startsWith(FENCE) ? 2 : 1;
         Character delimiter = given.delimiter();
+        Optional<Character> saved = savedDelimiter(sample).filter(found -> delimiter == null || delimiter.equals(found));
+        if (saved.isPresent() && first == 1) {
+            return new CsvLayout(saved.get(), 1, false, true);
+        }
         char chosen = delimiter != null
                 ? delimiter
                 : declared.lookingAt() ? declared.group(1).charAt(0) : delimiter(sample, first);
@@ -91,7 +124,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         return at;
     }
 
-    private static boolean hasNumber(CsvRecord row) {
+    static boolean hasNumber(CsvRecord row) {
         return row.getFields().stream().anyMatch(NUMBER_OR_DATE.asMatchPredicate());
     }
 
@@ -109,7 +142,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
             return false;
         }
         List<String> second = rows.get(1).getFields();
-        return second.stream().noneMatch(cell -> cell.isBlank() || cell.matches("(?i)n/?a|null|none|nan|-"))
+        return second.stream().noneMatch(cell -> cell.isBlank() || CsvCells.looksLikeNull(cell))
                 && IntStream.range(0, second.size())
                         .anyMatch(column -> rows.stream()
                                 .skip(2)
@@ -137,10 +170,11 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean hasN
         return best;
     }
 
-    private static List<CsvRecord> rows(String sample, char delimiter, long first) {
+    /** The first rows that are not blank, from this line on. */
+    static List<CsvRecord> rows(String sample, char delimiter, long first) {
         List<CsvRecord> rows = new ArrayList<>();
         try {
-            reader(delimiter, true, new StringReader(sample)).stream()
+            reader(delimiter, true, new StringReader(sample), new BitSet()).stream()
                     .filter(row -> row.getStartingLineNumber() >= first && extent(row) > 0)
                     .limit(SAMPLE_ROWS)
                     .forEach(rows::add);

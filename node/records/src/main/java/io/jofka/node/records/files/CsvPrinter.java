@@ -14,7 +14,6 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.RecordPart;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints each record as a row: as a {@link CsvDump}, or with members of its value and its own properties as columns. */
 final class CsvPrinter implements RecordPrinter {
-    /** A member of the value with such a name takes precedence. */
-    static final List<String> PROPERTIES =
-            List.of("_timestamp", "_partition", "_offset", "_key", "_value", "_headers", "_topic");
-
     private static final HeaderName MISSING_COLUMNS = HeaderNames.create("Jofka-Missing-Columns");
 
     /** Avro and Protobuf are often valid UTF-8, but a spreadsheet cannot hold their control characters. */
@@ -79,22 +74,28 @@ final class CsvPrinter implements RecordPrinter {
         if (columns == null) {
             row(
                     "",
-                    CsvDump.cells(contents.topic(), partition, record, data -> text(JsonPrinter.array(data))).stream()
+                    CsvDump.cells(contents, partition, record, this::text).stream()
                             .map(cell -> escape(cell, false))
                             .toList(),
                     out);
             return;
         }
+        Optional<RecordContents.Content> key = columns.contains(PropertyColumns.KEY) || columns.contains("_keySchema")
+                ? contents.of(RecordPart.KEY, record)
+                : Optional.empty();
         Optional<RecordContents.Content> value = contents.of(RecordPart.VALUE, record);
+        boolean hasWholeValue = columns.contains(PropertyColumns.VALUE);
         Map<String, byte[]> members = value.map(content -> members(content.bytes(), partition, record))
                 .orElse(Map.of());
         List<String> cells = new ArrayList<>(columns.size());
         for (String name : columns) {
-            Optional<byte[]> member = RawJson.member(members, name);
-            if (member.isEmpty() && value.isPresent() && !PROPERTIES.contains(name)) {
+            boolean isProperty = PropertyColumns.isProperty(name);
+            // a member with the name of a property takes precedence, unless the whole value shows it
+            Optional<byte[]> member = isProperty && hasWholeValue ? Optional.empty() : RawJson.member(members, name);
+            if (member.isEmpty() && value.isPresent() && !isProperty) {
                 missing.add(cells.size());
             }
-            cells.add(member.map(this::json).orElseGet(() -> property(name, partition, record, value)));
+            cells.add(member.map(this::json).orElseGet(() -> property(name, partition, record, key, value)));
         }
         row("", cells, out);
     }
@@ -104,7 +105,7 @@ final class CsvPrinter implements RecordPrinter {
             return RawJson.members(value);
         } catch (InvalidFile notJson) {
             List<String> names = Objects.requireNonNull(columns);
-            if (names.contains("_value") || PROPERTIES.containsAll(names)) {
+            if (names.contains(PropertyColumns.VALUE) || names.stream().allMatch(PropertyColumns::isProperty)) {
                 return Map.of();
             }
             throw new ProblemException(
@@ -114,15 +115,18 @@ final class CsvPrinter implements RecordPrinter {
         }
     }
 
-    private String property(String name, int partition, LogRecord record, Optional<RecordContents.Content> value) {
+    private String property(String name, int partition, LogRecord record, Optional<RecordContents.Content> key, Optional<RecordContents.Content> value) {
         return switch (name) {
             case "_timestamp" -> escape(CsvDump.time(record), false);
             case "_partition" -> Integer.toString(partition);
             case "_offset" -> Long.toString(record.offset());
-            case "_key" -> contents.of(RecordPart.KEY, record).map(this::whole).orElse("");
+            case "_key" -> key.map(this::whole).orElse("");
             case "_value" -> value.map(this::whole).orElse("");
             case "_headers" -> escape(CsvDump.headers(record), false);
             case "_topic" -> escape(contents.topic(), false);
+            case "_partitionCount" -> Integer.toString(contents.partitionCount());
+            case "_keySchema" -> key.map(PropertyColumns::schemaCell).orElse("");
+            case "_valueSchema" -> value.map(PropertyColumns::schemaCell).orElse("");
             default -> "";
         };
     }
@@ -132,16 +136,22 @@ final class CsvPrinter implements RecordPrinter {
             return json(content.bytes());
         }
         String text = text(content.bytes());
-        return escape(
-                text != null && !CONTROL.matcher(text).find()
-                        ? text
-                        : "base64:" + CsvDump.base64(ByteBuffer.wrap(content.bytes())),
-                false);
+        // a spreadsheet saves empty text as it saves null
+        boolean isShown = text != null
+                && !CONTROL.matcher(text).find()
+                && !text.startsWith(PropertyColumns.BASE64)
+                && !(isForSpreadsheet && text.isEmpty());
+        return escape(isShown ? text : PropertyColumns.BASE64 + CsvDump.base64(content.bytes()), false);
     }
 
     private String json(byte[] member) {
+        return RawJson.isNull(member) ? "" : escape(textOf(member), member[0] != '"');
+    }
+
+    /** What the cell of a JSON value shows. */
+    static String textOf(byte[] member) {
         byte[] text = RawJson.text(JsonText.replaceUnpairedSurrogates(member, 0, member.length));
-        return text == null ? "" : escape(new String(text, UTF_8), member[0] != '"');
+        return text == null ? "" : new String(text, UTF_8);
     }
 
     /** Null for bytes that a cell cannot hold. */
@@ -150,7 +160,10 @@ final class CsvPrinter implements RecordPrinter {
         return text != null && isForSpreadsheet && CONTROL.matcher(text).find() ? null : text;
     }
 
-    private String escape(String text, boolean isNumber) {
+    private String escape(@Nullable String text, boolean isNumber) {
+        if (text == null) {
+            return "";
+        }
         return isForSpreadsheet ? CsvCells.escapeForSpreadsheet(text, isNumber) : CsvCells.escape(text);
     }
 

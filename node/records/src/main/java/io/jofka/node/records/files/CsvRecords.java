@@ -3,21 +3,17 @@ package io.jofka.node.records.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.Columns;
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record for each row of a table: a JSON object with the names of the header, and the cells as strings. A {@link CsvDump}
- * gives its records back.
+ * One record for each row of a table: a JSON object with the names of the header, and the cells as strings. A {@link CsvDump} and
+ * {@link PropertyColumns} give their records back.
  */
 final class CsvRecords implements FileRecords {
-    private static final Pattern SHORTENED = Pattern.compile("\\d[.,]\\d{1,5}E\\+\\d\\d");
-
-    private static final Pattern TOTALS = Pattern.compile(
-            "(?iu)\\s*((grand |sub-?)?totale?s?|sum|summe|gesamt(summe|ergebnis)?|total général|total general)\\s*:?\\s*");
-
     private final CsvTable table;
     private final FileOptions options;
     private final CellReader reader;
@@ -25,9 +21,13 @@ final class CsvRecords implements FileRecords {
     private final JsonOut out = new JsonOut(256);
 
     /** Null until the header has been read. */
-    private @Nullable List<@Nullable String> fields;
+    private @Nullable PropertyColumns properties;
+
+    /** The field of each column, or null for one that is no member of the values. */
+    private List<@Nullable String> fields = List.of();
 
     private boolean isDump;
+    private boolean hasRows;
     private int keyColumn = -1;
 
     CsvRecords(CsvTable table, FileOptions options, CellReader reader, Notes notes) {
@@ -37,67 +37,104 @@ final class CsvRecords implements FileRecords {
         this.notes = notes;
     }
 
-    private List<@Nullable String> readHeader() throws IOException {
+    private PropertyColumns readHeader() throws IOException {
         table.readHeader();
         List<String> names = table.names();
         String keyField = options.keyField();
-        isDump = names.equals(CsvDump.COLUMNS)
-                && keyField == null
-                && !options.mapping().isUsed();
+        ColumnMapping mapping = options.mapping();
+        PropertyColumns found = new PropertyColumns(names, mapping, reader.columns());
+        isDump = CsvDump.isHeader(names) && keyField == null && !mapping.isUsed();
         if (isDump || names.isEmpty()) {
-            return List.of();
+            return found;
         }
-        List<@Nullable String> mapped = options.mapping().fields(names, reader.columns(), notes);
-        if (keyField != null) {
+        InvalidFile.throwIf(
+                found.hasValue() && !(mapping.renames().isEmpty() && mapping.nulls().isEmpty()),
+                "The column _value has the whole values, so other columns cannot change them.",
+                "drop=_value");
+        fields = mapping.without(found.names())
+                .fields(names, found.hasValue() ? Columns.NONE : reader.columns(), notes);
+        if (keyField != null && !(keyField.equals(PropertyColumns.KEY) && found.names().contains(keyField))) {
             List<String> similar =
                     names.stream().filter(keyField::equalsIgnoreCase).toList();
-            keyColumn = !names.contains(keyField) && mapped.contains(keyField)
-                    ? mapped.indexOf(keyField)
+            keyColumn = !names.contains(keyField) && fields.contains(keyField)
+                    ? fields.indexOf(keyField)
                     : ColumnMapping.require(names, similar.size() == 1 ? similar.getFirst() : keyField, " for the key");
         }
-        return mapped;
+        return found;
     }
 
     @Override
     public @Nullable FileRecord next() throws IOException {
-        if (fields == null) {
-            fields = readHeader();
+        if (properties == null) {
+            properties = readHeader();
         }
-        List<String> cells = table.nextRow();
-        if (cells == null || isDump) {
-            return cells == null ? null : CsvDump.read(cells);
+        CsvTable.Row row = table.nextRow();
+        if (row == null) {
+            if (!hasRows && !isDump && properties.names().isEmpty()) {
+                notes.doubt("The table has no row below its header.", "columns");
+            }
+            return null;
         }
-        if (cells.stream().filter(cell -> !cell.isBlank()).limit(1).anyMatch(TOTALS.asMatchPredicate())) {
-            notes.add(
-                    "A row begins with a word such as Total. It is stored like the others; remove it if it only adds them up.");
+        hasRows = true;
+        if (isDump) {
+            return CsvDump.read(row, notes);
+        }
+        FileRecord.Part value;
+        if (properties.hasValue()) {
+            value = properties.part(row, PropertyColumns.VALUE, notes);
+            PropertyColumns.requireSameMembers(row, fields, value.bytes());
+        } else {
+            value = new FileRecord.Part(object(row), FileRecord.Kind.ROW);
+        }
+        return properties.record(
+                row,
+                keyColumn < 0
+                        ? properties.part(row, PropertyColumns.KEY, notes)
+                        : new FileRecord.Part(key(row), FileRecord.Kind.PLAIN),
+                value,
+                keyColumn < 0);
+    }
+
+    private byte[] object(CsvTable.Row row) {
+        List<String> cells = row.cells();
+        if (IntStream.range(0, cells.size())
+                .filter(i -> !cells.get(i).isBlank())
+                .limit(1)
+                .anyMatch(i -> !row.isMarkedAsText(i) && CsvCells.looksLikeTotals(cells.get(i)))) {
+            notes.doubt("The row begins with a word such as Total. Remove it if it only adds up the others.");
         }
         out.length(0);
         out.raw('{');
         for (int i = 0; i < cells.size(); i++) {
             String field = fields.get(i);
-            String cell = text(cells.get(i));
             if (field != null) {
                 out.ascii(out.length() > 1 ? "," : "").string(field).raw(':');
-                if (cell == null) {
-                    out.ascii("null");
-                } else {
-                    if (cell.isEmpty()
-                            && options.mapping().nulls().isEmpty()
-                            && reader.columns().types().containsKey(field)) {
-                        notes.add(
-                                "Empty cells become empty text, or the default of their field. They can be stored as null instead.",
-                                "null=");
-                    }
-                    out.string(reader.read(field, cell, table.delimiter() == ','));
-                }
+                String cell = member(row, i, field);
+                var _ = cell == null ? out.ascii("null") : out.string(cell);
             }
         }
-        return new FileRecord(
-                keyColumn < 0 ? null : key(cells.get(keyColumn)), RawJson.bytes(out.raw('}')), FileRecord.Kind.ROW);
+        return RawJson.bytes(out.raw('}'));
     }
 
-    private @Nullable String text(String cell) {
-        String text = CsvCells.unescape(cell);
+    /** An empty cell is null where the field allows that, unless it has quotes and the field may be text. */
+    private @Nullable String member(CsvTable.Row row, int column, String field) {
+        String cell = text(row, column);
+        if (cell == null) {
+            return null;
+        }
+        Columns schema = reader.columns();
+        Columns.Type type = schema.types().get(field);
+        if (type == Columns.Type.OTHER) {
+            row.doubtIfRounded(column, notes);
+        }
+        String read = reader.read(field, cell, table.delimiter() == ',');
+        boolean isEmpty = type == null || type == Columns.Type.OTHER ? row.isNull(column) : read.isEmpty();
+        return isEmpty && (type == null || schema.optional().contains(field)) ? null : read;
+    }
+
+    private @Nullable String text(CsvTable.Row row, int column) {
+        String cell = row.cells().get(column);
+        String text = row.text(column);
         if (text.length() < cell.length() && cell.startsWith("'")) {
             notes.add(
                     "An apostrophe before =, +, - or @ marks text for spreadsheets, and is removed; write two to keep one.");
@@ -105,15 +142,13 @@ final class CsvRecords implements FileRecords {
         return options.mapping().nulls().contains(text) ? null : text;
     }
 
-    private byte @Nullable [] key(String cell) {
-        String key = text(cell);
-        if (key == null || key.isEmpty()) {
+    private byte @Nullable [] key(CsvTable.Row row) {
+        String key = text(row, keyColumn);
+        if (key == null || (key.isEmpty() && !row.isMarkedAsText(keyColumn))) {
             notes.add("Rows with an empty " + options.keyField() + " have no key.");
             return null;
-        } else if (SHORTENED.matcher(key).matches()) {
-            notes.add(
-                    "Some keys look like 1.23457E+15, as if a spreadsheet has rounded them; different rows may then share a key.");
         }
+        row.doubtIfRounded(keyColumn, notes);
         return key.getBytes(UTF_8);
     }
 

@@ -15,6 +15,7 @@ import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -31,6 +32,33 @@ final class CsvTable {
     private static final String QUOTES_ARE_TEXT = " Quotes can be read as text instead.";
     private static final String NO_QUOTES = "quotes=false";
 
+    /**
+     * A cell for each name, valid until the next row is read.
+     *
+     * @param quotesAllText whether the header shows that the file has quotes around all text
+     */
+    record Row(List<String> cells, BitSet quoted, boolean quotesAllText) {
+        /** Without the marks for spreadsheets. */
+        String text(int column) {
+            return CsvCells.unescape(cells.get(column));
+        }
+
+        boolean isNull(int column) {
+            return cells.get(column).isEmpty() && !quoted.get(column);
+        }
+
+        /** Whether the writer has chosen quotes for this cell, as {@link CsvCells#escape} does. */
+        boolean isMarkedAsText(int column) {
+            return quoted.get(column) && !quotesAllText && !cells.get(column).contains(",");
+        }
+
+        void doubtIfRounded(int column, Notes notes) {
+            if (!isMarkedAsText(column)) {
+                notes.doubtIfRounded(cells.get(column));
+            }
+        }
+    }
+
     private final FileText in;
     private final FileOptions.Table options;
     private final Notes notes;
@@ -39,6 +67,8 @@ final class CsvTable {
     private final Iterator<CsvRecord> rows;
     private List<String> names = List.of();
     private List<String> header = List.of();
+    private final BitSet quoted = new BitSet();
+    private boolean quotesAllText;
     private long line;
 
     CsvTable(FileText in, FileOptions.Table options, Notes notes) {
@@ -52,7 +82,8 @@ final class CsvTable {
         rows = CsvLayout.reader(
                         layout.delimiter(),
                         options.hasQuotes(),
-                        new InputStreamReader(new SequenceInputStream(in, end), ISO_8859_1))
+                        new InputStreamReader(new SequenceInputStream(in, end), ISO_8859_1),
+                        quoted)
                 .iterator();
     }
 
@@ -83,12 +114,13 @@ final class CsvTable {
             return;
         }
         header = cells;
+        quotesAllText = quoted.cardinality() == cells.size();
         name(cells);
         String columns = Parameters.abbreviate(String.join(", ", names));
         if (line > 1 && options.headerLine() == null) {
             notes.add("The header is in line " + line + ", with the columns " + columns
                     + "; the lines above it are skipped.");
-        } else if (!layout.hasNumbers() && options.headerLine() == null && !names.equals(CsvDump.COLUMNS)) {
+        } else if (!layout.isCertain() && options.headerLine() == null) {
             notes.add("The first row is taken for the header, with the columns " + columns + ".");
         }
     }
@@ -112,18 +144,19 @@ final class CsvTable {
         return CharMatcher.whitespace().trimFrom(cell);
     }
 
-    /** A cell for each name; null at the end. */
+    /** Null at the end. */
     @Nullable
-    List<String> nextRow() throws IOException {
+    Row nextRow() throws IOException {
         List<String> cells = nextCells();
         while (header.equals(cells)) {
             notes.add("Rows that repeat the header are skipped.");
             cells = nextCells();
         }
-        if (cells == null || cells.size() == names.size()) {
-            return cells;
+        if (cells == null) {
+            return null;
         } else if (cells.size() < names.size()) {
-            notes.add("Some rows have fewer cells than the header; the missing ones are empty.");
+            notes.doubt("The row has only " + cells.size() + " of " + names.size()
+                    + " cells. The file may be cut off, or a cell with a line break may lack quotes.");
             cells.addAll(Collections.nCopies(names.size() - cells.size(), ""));
         } else if (!cells.stream().skip(names.size()).allMatch(String::isBlank)) {
             throw new InvalidFile(
@@ -132,7 +165,7 @@ final class CsvTable {
                     "delimiter",
                     "headerLine");
         }
-        return cells.subList(0, names.size());
+        return new Row(cells.subList(0, names.size()), quoted, quotesAllText);
     }
 
     /** Skips blank rows and the lines above the header. */
@@ -145,7 +178,7 @@ final class CsvTable {
                 String last = row.getFields().getLast();
                 InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT, NO_QUOTES);
                 if (line >= layout.headerLine()
-                        && CsvLayout.extent(row) > 0
+                        && (CsvLayout.extent(row) > 0 || (!names.isEmpty() && !quotesAllText && !quoted.isEmpty()))
                         && !(row.getFieldCount() == 1
                                 && (last.equals(END) || (isFenced && last.equals(CsvLayout.FENCE))))) {
                     return cells(row);
@@ -171,11 +204,11 @@ final class CsvTable {
                     ? bytes
                     : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
             if (layout.delimiter() == '\t' && cell.contains("\n") && cell.contains("\t")) {
-                notes.add("A cell in quotes has line breaks and tabs." + QUOTES_ARE_TEXT, NO_QUOTES);
+                notes.doubt("A cell in quotes has line breaks and tabs, like several rows." + QUOTES_ARE_TEXT, NO_QUOTES);
             }
             // joined files have byte order marks in the middle
-            cell = cells.isEmpty() ? cell.replace("\ufeff", "") : cell;
-            cells.add(layout.isPadded() ? cell.strip() : cell);
+            cell = cells.isEmpty() && !quoted.get(0) ? cell.replace("\ufeff", "") : cell;
+            cells.add(layout.isPadded() && !quoted.get(cells.size()) ? cell.strip() : cell);
         }
         return cells;
     }

@@ -1,45 +1,42 @@
 package io.jofka.node.records.files;
 
 import io.jofka.api.batch.Partitioner;
-import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.records.produce.TopicTarget;
-import io.jofka.node.records.read.RecordWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the partitions of records that come from a dump. They keep their numbers, unless their topic had another number of
- * partitions: then keys have to be where producers will put them.
+ * Chooses the partitions of saved records. They keep their numbers if their topic is known to have had as many partitions as this
+ * one. Otherwise keys have to be where producers will put them.
+ *
+ * @param repartitions null unless the request decides
  */
-record DumpPartitions(ClusterImage image, TopicTarget target, boolean repartitions, Notes notes) {
+record DumpPartitions(TopicTarget target, @Nullable Boolean repartitions, Notes notes) {
     /** Returns -1 if the key chooses. */
     int of(FileRecord record) {
         int partition = record.partition();
         int count = target.partitions();
-        String source = record.sourceTopic();
         byte[] key = record.key().bytes();
+        boolean keepsNumber = repartitions == null
+                ? record.partitionCount() == count || record.partitionCount() == FileRecord.NOT_SAVED
+                : !repartitions;
         if (partition < 0) {
             return partition;
-        } else if (repartitions || (source != null && hasOtherCount(source))) {
-            return key == null ? partition % count : -1;
-        } else if (partition >= count) {
+        } else if (keepsNumber && partition >= count) {
             throw new InvalidFile(
                     target.topic().name() + " has no partition " + partition
                             + ". The keys can choose the partitions instead.",
                     "repartition=true");
-        } else if (source != null
-                && key != null
-                && record.key().kind() == FileRecord.Kind.STORED
+        } else if (keepsNumber) {
+            return partition;
+        } else if (key == null) {
+            return partition % count;
+        } else if (repartitions == null
+                && record.partitionCount() == FileRecord.UNKNOWN_COUNT
                 && Partitioner.forKey(key, count) != partition) {
             notes.add(
-                    "Records keep their partitions, but producers would put some keys into others. The keys can choose instead.",
-                    "repartition=true");
+                    "The keys choose the partitions, as they do for producers. The records can keep their numbers instead.",
+                    "repartition=false");
         }
-        return partition;
-    }
-
-    private boolean hasOtherCount(String source) {
-        return image.topic(source)
-                        .filter(topic -> topic.partitions().size() != target.partitions())
-                        .isPresent()
-                && RecordWriter.mayDescribe().test(source);
+        return -1;
     }
 }

@@ -85,10 +85,10 @@ final class FileLoad {
     Optional<Problem> check(boolean hasMore, long maxRecords) {
         try {
             if (hasMore) {
-                file.cutAfterWholeRecords(produce.original().isPresent());
+                file.cutAfterWholeRecords();
             }
             if (!hasMore || file.length() > 0) {
-                checkRecords(maxRecords);
+                checkRecords(hasMore, maxRecords);
             }
             return Optional.empty();
         } catch (InvalidFile invalid) {
@@ -107,11 +107,11 @@ final class FileLoad {
         }
     }
 
-    private void checkRecords(long maxRecords) throws IOException {
+    private void checkRecords(boolean hasMore, long maxRecords) throws IOException {
         FileRecords all = file.open(cells, completion.encodesValues());
         records = all;
 
-        for (FileRecord record = all.next(); record != null; record = count < maxRecords ? all.next() : null) {
+        for (FileRecord record = next(all); record != null; record = count < maxRecords ? next(all) : null) {
             if (count > 0 && produce.original().isPresent()) {
                 count = 0;
                 throw new InvalidFile("This is a second record, but the edit of a stored record has only one.");
@@ -127,6 +127,12 @@ final class FileLoad {
                 throw new ProblemException(Fault.SHUTTING_DOWN, "The client has closed its connection.");
             }
         }
+        if (all.endsEarly() && hasMore) {
+            count = 0;
+            file.leaveAll();
+        } else if (all.endsEarly() && count < maxRecords) {
+            notes.doubt("The dump ends before the end of its topic. Add the pages that follow its cursor, or save the topic as a file.");
+        }
         columns = all.columns();
         produce.olderSchema()
                 .ifPresent(id -> notes.add(
@@ -135,32 +141,47 @@ final class FileLoad {
                         "valueSchemaId"));
     }
 
+    private @Nullable FileRecord next(FileRecords all) throws IOException {
+        FileRecord record = all.next();
+        return record == null ? null : completion.withSchemasOfCluster(record);
+    }
+
     private void prepare(RecordFields fields, FileRecord.Part value) {
         try {
             produce.prepare(fields);
         } catch (ProblemException rejected) {
-            throw new ProblemException(withAdvice(rejected.problem(), value.kind()));
+            throw new ProblemException(withAdvice(rejected.problem(), value));
         }
     }
 
-    private Problem withAdvice(Problem problem, FileRecord.Kind kind) {
+    private Problem withAdvice(Problem problem, FileRecord.Part value) {
         String pointer =
                 problem.errors().isEmpty() ? "" : problem.errors().getFirst().pointer();
         if (!pointer.startsWith("/value") || !problem.suggestions().isEmpty()) {
             return problem;
         }
         String[] path = pointer.split("/", -1);
-        return switch (kind) {
+        byte[] bytes = Objects.requireNonNullElse(value.bytes(), new byte[0]);
+        return switch (value.kind()) {
             case STORED ->
                 problem.advise("A dump is stored byte for byte; only plain JSON values are encoded.", "format=values");
             case ROW ->
                 path.length > 2 && !cells.columns().types().containsKey(path[2])
                         ? problem.advise("Leave the column out, or give it another name.", "drop", "rename")
-                        : problem.advise(
-                                "Remove rows that are no records, such as totals, or name the text that stands for no value.",
-                                "null");
-            case TEXT, PLAIN, DECODED -> completion.withAdviceToSkipSchema(problem);
+                        : path.length == 3 ? withAdviceOnNull(problem, RawJson.members(bytes).get(path[2])) : problem;
+            case PLAIN ->
+                path.length == 2 && bytes.length > 0 && bytes[0] == '[' && format().equals("lines")
+                        ? problem.advise("Each element of the array can be a record.", "format=values")
+                        : completion.withAdviceToSkipSchema(problem);
+            case TEXT, DECODED -> completion.withAdviceToSkipSchema(problem);
         };
+    }
+
+    private static Problem withAdviceOnNull(Problem problem, byte @Nullable [] cell) {
+        String text = cell == null ? "" : CsvPrinter.textOf(cell);
+        return CsvCells.looksLikeNull(text)
+                ? problem.advise("That text can stand for no value.", "null=" + text)
+                : problem;
     }
 
     private static @Nullable String text(byte @Nullable [] bytes) {
@@ -197,7 +218,7 @@ final class FileLoad {
         try {
             FileRecords all = file.open(cells, completion.encodesValues());
             for (long i = 0; i < count; i++) {
-                FileRecord record = Objects.requireNonNull(all.next());
+                FileRecord record = Objects.requireNonNull(next(all));
                 produce.add(completion.fields(record, value(record, cells)), digest);
             }
             produce.flush(digest);

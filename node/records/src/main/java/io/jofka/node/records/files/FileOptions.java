@@ -9,7 +9,6 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -19,13 +18,14 @@ import org.jspecify.annotations.Nullable;
  * The parameters that say how to read a file. Those that are not given are null.
  *
  * @param format the one that is given or that other parameters imply
- * @param guessesFormat whether a file without one gets the format that it seems to have
+ * @param guess finds it otherwise
+ * @param isEdit whether the file is an edit of one stored record
  * @param firstLine the number of the first line, which is above 1 for the later parts of a stream
  */
 record FileOptions(
         @Nullable FileFormat format,
-        boolean guessesFormat,
-        String name,
+        FormatGuess guess,
+        boolean isEdit,
         @Nullable Charset encoding,
         @Nullable String keySeparator,
         @Nullable String keyField,
@@ -53,16 +53,18 @@ record FileOptions(
 
     /** Throws a problem for parameters that are invalid or would have no effect. */
     static FileOptions of(Parameters params, String mediaType) {
-        String name = params.text("name", 1_000).orElse("");
         String given = params.choice("format", "auto", "auto", "lines", "csv", "tsv", "values", "json", "whole");
         FileFormat format = given.equals("auto")
-                ? implied(params, name, mediaType)
+                ? implied(params, mediaType)
                 : FileFormat.valueOf(given.toUpperCase(Locale.ROOT));
-        check(params, Objects.requireNonNullElse(format, FileFormat.LINES));
+        rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for a dry run", "dryRun=true");
+        if (format != null) {
+            check(params, format);
+        }
         return new FileOptions(
                 format,
-                params.has("format") || OF_CELLS.stream().anyMatch(params::has),
-                name,
+                new FormatGuess(params, mediaType),
+                params.has("original"),
                 parse(params, "encoding", Charset::forName, "an encoding such as windows-1252"),
                 params.text("keySeparator", 1_000)
                         .map(text -> text.replace("\\t", "\t").replace("\\0", "\0"))
@@ -95,15 +97,13 @@ record FileOptions(
                 params.integer("firstLine", 1, Long.MAX_VALUE / 2, 1L));
     }
 
-    private static @Nullable FileFormat implied(Parameters params, String name, String mediaType) {
+    private static @Nullable FileFormat implied(Parameters params, String mediaType) {
         if (mediaType.equals("text/tab-separated-values")) {
             return FileFormat.TSV;
         } else if (mediaType.equals(MediaTypes.CSV) || OF_TABLES.stream().anyMatch(params::has)) {
             return FileFormat.CSV;
         } else if (params.has("keySeparator")) {
             return FileFormat.LINES;
-        } else if (params.has("keyField")) {
-            return FileFormat.isNameOfTable(name) ? FileFormat.CSV : FileFormat.VALUES;
         }
         return null;
     }
@@ -116,7 +116,8 @@ record FileOptions(
         }
     }
 
-    private static void check(Parameters params, FileFormat format) {
+    /** Throws a problem for a parameter that this format does not have. */
+    static void check(Parameters params, FileFormat format) {
         boolean isDump = format == FileFormat.JSON;
         boolean hasKeys = params.has("keySeparator") || params.has("keyField");
         rejectIf(
@@ -164,7 +165,6 @@ record FileOptions(
         Stream.of("valueSchemaId", "valueMessage", "original")
                 .forEach(name -> rejectIf(
                         params, name, isDump, "is not for the format json, whose records have their own schemas"));
-        rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for a dry run", "dryRun=true");
     }
 
     private static void rejectIf(Parameters params, String name, boolean isWrong, String rule, String... suggestions) {

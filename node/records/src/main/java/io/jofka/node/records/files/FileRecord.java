@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,24 +11,40 @@ import org.jspecify.annotations.Nullable;
  *
  * @param partition -1 if the file does not say
  * @param timestampMs likewise
- * @param sourceTopic for a dump the topic that it was read from, or empty if it does not name it; null for other records
+ * @param partitionCount of the topic from which it was saved; otherwise {@link #UNKNOWN_COUNT} or {@link #NOT_SAVED}
  */
 record FileRecord(
-        Part key,
-        Part value,
-        List<RecordHeader> headers,
-        int partition,
-        long timestampMs,
-        @Nullable String sourceTopic) {
-    /** A key or value. */
+        Part key, Part value, List<RecordHeader> headers, int partition, long timestampMs, int partitionCount) {
+    static final int UNKNOWN_COUNT = 0;
+    static final int NOT_SAVED = -1;
+
+    /**
+     * A key or value.
+     *
+     * @param guid of the schema that it had when it was saved, whose id may be another one in this cluster
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Part(
             byte @Nullable [] bytes,
             Kind kind,
             int schemaId,
-            @Nullable String message) {
+            @Nullable String message,
+            @Nullable UUID guid) {
         Part(byte @Nullable [] bytes, Kind kind) {
             this(bytes, kind, RecordEncoder.DEFAULT_SCHEMA, null);
+        }
+
+        Part(byte @Nullable [] bytes, Kind kind, int schemaId, @Nullable String message) {
+            this(bytes, kind, schemaId, message, null);
+        }
+
+        static Part stored(byte @Nullable [] bytes, @Nullable UUID guid) {
+            return new Part(bytes, Kind.STORED, RecordEncoder.DEFAULT_SCHEMA, null, guid);
+        }
+
+        /** Text of which it is not known whether it is JSON. */
+        static Part ofText(byte[] text) {
+            return new Part(text, RawJson.isObjectOrArray(text) ? Kind.PLAIN : Kind.TEXT);
         }
     }
 
@@ -45,6 +62,6 @@ record FileRecord(
     }
 
     FileRecord(byte @Nullable [] key, byte[] value, Kind kind) {
-        this(new Part(key, Kind.PLAIN), new Part(value, kind), List.of(), -1, -1, null);
+        this(new Part(key, Kind.PLAIN), new Part(value, kind), List.of(), -1, -1, NOT_SAVED);
     }
 }

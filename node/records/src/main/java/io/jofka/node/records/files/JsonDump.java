@@ -16,6 +16,8 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -30,15 +32,19 @@ final class JsonDump implements FileRecords {
             "key",
             "keyBase64",
             "keySchemaId",
+            "keySchemaGuid",
             "keyMessage",
             "keyError",
             "value",
             "valueBase64",
             "valueSchemaId",
+            "valueSchemaGuid",
             "valueMessage",
             "valueError",
+            "tombstone",
             "headers",
             "partition",
+            "partitionCount",
             "timestamp",
             "timestampMs",
             "topic",
@@ -47,14 +53,21 @@ final class JsonDump implements FileRecords {
             List.of("key", "payload", "headers", "partition", "ts", "tstype", "broker", "topic", "offset");
 
     private final JsonSplitter texts;
-    private final Notes notes;
 
     /** The records of a page that is being read. */
     private final Deque<byte[]> page = new ArrayDeque<>();
 
-    JsonDump(JsonSplitter texts, Notes notes) {
+    private boolean endsEarly;
+
+    JsonDump(JsonSplitter texts) {
         this.texts = texts;
-        this.notes = notes;
+    }
+
+    /** Whether an object with these members is a record that was read from a topic. */
+    static boolean isSavedRecord(Set<String> names) {
+        return names.containsAll(List.of("partition", "offset"))
+                && Stream.of("timestampMs", "ts", "value", "valueBase64", "payload").anyMatch(names::contains)
+                && (MEMBERS.containsAll(names) || OF_KCAT.containsAll(names));
     }
 
     @Override
@@ -80,11 +93,10 @@ final class JsonDump implements FileRecords {
                 records[0] != '[' || Stream.of("records", "atEnd", "problem").noneMatch(members::containsKey),
                 "This is neither a record nor a page of records; " + AS_VALUES,
                 VALUES);
-        if (members.containsKey("problem")
+        // a later page continues at the cursor
+        endsEarly = members.containsKey("problem")
                 || members.containsKey("unavailable")
-                || members.getOrDefault("atEnd", records)[0] == 'f') {
-            notes.add("The dump ends before the end of its topic.");
-        }
+                || members.getOrDefault("atEnd", records)[0] == 'f';
         page.addAll(RawJson.items(records));
     }
 
@@ -104,7 +116,7 @@ final class JsonDump implements FileRecords {
                         .toList(),
                 read.partition(),
                 read.timestampMs(),
-                read.sourceTopic());
+                read.partitionCount());
     }
 
     private static Map<String, byte[]> object(byte[] json) {
@@ -120,24 +132,41 @@ final class JsonDump implements FileRecords {
                 "The dump does not have the whole record.");
         boolean isOfKcat = members.containsKey("payload") && members.containsKey("offset");
         requireKnown(members, isOfKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES, VALUES);
-        byte[] topic = members.get("topic");
-        return new FileRecord(
-                part(members, "key"),
-                part(members, isOfKcat ? "payload" : "value"),
+        boolean isSaved = members.containsKey("offset");
+        FileRecord record = new FileRecord(
+                part(members, "key", isSaved),
+                part(members, isOfKcat ? "payload" : "value", isSaved),
                 headers(members.get("headers")),
                 (int) number(members, "partition", Integer.MAX_VALUE),
                 timeMs(members, isOfKcat ? "ts" : "timestampMs"),
-                !members.containsKey("offset") ? null : topic == null ? "" : RawJson.string(topic));
+                isSaved
+                        ? (int) Math.max(FileRecord.UNKNOWN_COUNT, number(members, "partitionCount", Integer.MAX_VALUE))
+                        : FileRecord.NOT_SAVED);
+        boolean isTombstone = members.containsKey("tombstone") && members.get("tombstone")[0] == 't';
+        InvalidFile.throwIf(isTombstone && record.value().bytes() != null, "A tombstone cannot have a value.");
+        // a saved tombstone may lack the member
+        InvalidFile.throwIf(
+                !isSaved && !isTombstone && !members.containsKey("value") && record.value().bytes() == null,
+                "The record has no 'value'. To delete its key, give null or \"tombstone\":true.");
+        return record;
     }
 
-    private static FileRecord.Part part(Map<String, byte[]> members, String name) {
+    /** A record that was not saved from a topic has no bytes to keep, so the schema of this topic encodes it. */
+    private static FileRecord.Part part(Map<String, byte[]> members, String name, boolean isSaved) {
         int schemaId = (int) number(members, name + "SchemaId", Integer.MAX_VALUE);
         byte[] json = members.get(name);
         byte[] message = members.get(name + "Message");
-        return schemaId < 0 || RawJson.isNull(json)
-                ? new FileRecord.Part(bytes(members, name), FileRecord.Kind.STORED)
-                : new FileRecord.Part(
-                        json, FileRecord.Kind.DECODED, schemaId, message == null ? null : RawJson.string(message));
+        byte[] named = members.get(name + "SchemaGuid");
+        UUID guid = named == null ? null : DumpSchemas.guid(RawJson.string(named));
+        if (schemaId >= 0 && !RawJson.isNull(json)) {
+            return new FileRecord.Part(
+                    json, FileRecord.Kind.DECODED, schemaId, message == null ? null : RawJson.string(message), guid);
+        }
+        byte[] bytes = bytes(members, name);
+        if (isSaved || guid != null || json == null || bytes == null) {
+            return FileRecord.Part.stored(bytes, guid);
+        }
+        return name.equals("key") ? new FileRecord.Part(bytes, FileRecord.Kind.PLAIN) : FileRecord.Part.ofText(bytes);
     }
 
     private static void requireKnown(
@@ -238,6 +267,11 @@ final class JsonDump implements FileRecords {
 
     private static RecordHeader header(String name, byte @Nullable [] value) {
         return new RecordHeader(name, value == null ? null : ByteBuffer.wrap(value));
+    }
+
+    @Override
+    public boolean endsEarly() {
+        return endsEarly;
     }
 
     @Override

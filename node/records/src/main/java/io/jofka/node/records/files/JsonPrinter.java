@@ -38,6 +38,12 @@ record JsonPrinter(RecordContents contents) implements RecordPrinter {
         for (RecordPart part : RecordPart.values()) {
             contents.of(part, record).ifPresent(content -> print(part.text(), content, out));
         }
+        if (record.value() == null) {
+            out.ascii(",\"value\":null");
+        }
+        if (record.key() != null) {
+            out.ascii(",\"partitionCount\":").number(contents.partitionCount());
+        }
         out.ascii("}\n");
     }
 
@@ -53,6 +59,7 @@ record JsonPrinter(RecordContents contents) implements RecordPrinter {
             content.message()
                     .ifPresent(message -> out.ascii(",\"" + name + "Message\":").string(message));
         }
+        content.guid().ifPresent(guid -> out.ascii(",\"" + name + "SchemaGuid\":\"" + guid + '"'));
     }
 
     /** Whether the bytes can be included as stored. Surrounding spaces and line breaks would be lost. */

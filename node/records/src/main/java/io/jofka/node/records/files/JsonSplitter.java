@@ -13,12 +13,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a text into JSON values: those that follow each other, on one line or several, and the elements of arrays among
- * them. The parser reads one character for each byte, so its offsets are those of bytes, and a value keeps its bytes.
+ * Cuts a text into JSON values: those that follow each other, on one line or several, or the elements of arrays.
+ * The parser reads one character for each byte, so its offsets are those of bytes, and a value keeps its bytes.
  */
 final class JsonSplitter {
     private final FileText in;
     private final JsonParser parser;
+    private final boolean splitsArrays;
 
     /** What the parser has read, from the offset {@link #heldFrom} on. */
     private final StringBuilder held = new StringBuilder();
@@ -32,15 +33,16 @@ final class JsonSplitter {
     private boolean followsArray;
     private boolean hasArray;
 
-    JsonSplitter(FileText in, long firstLine) throws IOException {
+    JsonSplitter(FileText in, long firstLine, boolean splitsArrays) throws IOException {
+        this.splitsArrays = splitsArrays;
         this.in = in;
         this.lines = firstLine;
         this.parser = RawJson.LENIENT.createParser(new Source());
     }
 
     /** The number of lines at the start of a text that end between two values, outside an array. Empty if it has an error. */
-    static OptionalLong countWholeLines(FileText in) throws IOException {
-        JsonSplitter values = new JsonSplitter(in, 0);
+    static OptionalLong countWholeLines(FileText in, boolean splitsArrays) throws IOException {
+        JsonSplitter values = new JsonSplitter(in, 0, splitsArrays);
         try {
             byte[] value;
             do {
@@ -69,7 +71,7 @@ final class JsonSplitter {
         in.endRecord();
         JsonToken first = nextToken();
         while (first == JsonToken.END_ARRAY
-                || (first == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1)) {
+                || (splitsArrays && first == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1)) {
             hasArray = true;
             followsArray |= first == JsonToken.END_ARRAY;
             first = nextToken();
@@ -103,7 +105,8 @@ final class JsonSplitter {
                             ? "Invalid JSON: expected a value, such as an object in braces or a string in double quotes. Outside an array, values have no commas between them."
                             : isAtEnd
                                     ? "The array is not closed; the file may be cut off."
-                                    : "Invalid JSON: expected a value, with one comma between two elements of the array.");
+                                    : "Invalid JSON: expected a value, with one comma between two elements of the array.",
+                    parser.getParsingContext().inRoot() ? new String[] {"format=lines"} : new String[0]);
         }
         long linesBefore = lines;
         skipTo(

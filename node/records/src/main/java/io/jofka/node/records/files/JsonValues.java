@@ -1,5 +1,7 @@
 package io.jofka.node.records.files;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -9,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 final class JsonValues implements FileRecords {
     private final JsonSplitter texts;
     private final @Nullable String keyField;
+    private final Notes notes;
     private @Nullable List<String> columns;
 
-    JsonValues(JsonSplitter texts, @Nullable String keyField) {
+    JsonValues(JsonSplitter texts, @Nullable String keyField, Notes notes) {
+        this.notes = notes;
         this.texts = texts;
         this.keyField = keyField;
     }
@@ -22,10 +26,7 @@ final class JsonValues implements FileRecords {
         if (text == null) {
             return null;
         }
-        InvalidFile.throwIf(
-                texts.followsArray(),
-                "More follows the array. A file with one array in each line is read as lines.",
-                "format=lines");
+        InvalidFile.throwIf(texts.followsArray(), "More follows the array that has the records.", "format=lines");
         byte[] json = RawJson.value(text);
         if (columns == null) {
             columns = List.copyOf(RawJson.members(json).keySet());
@@ -34,6 +35,9 @@ final class JsonValues implements FileRecords {
                 ? null
                 : RawJson.text(RawJson.member(RawJson.members(json), keyField)
                         .orElseThrow(() -> new InvalidFile("The value has no member '" + keyField + "' for the key.")));
+        if (key != null) {
+            notes.doubtIfRounded(new String(key, ISO_8859_1));
+        }
         return new FileRecord(key, RawJson.oneLine(json), FileRecord.Kind.PLAIN);
     }
 

@@ -44,7 +44,7 @@ final class LineRecords implements FileRecords {
             } else if (text.endsWith("\n")) {
                 text = text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
             } else if (line == 1 && text.contains("\r")) {
-                notes.add("It is one line: it has carriage returns (CR) but no line feeds (LF).");
+                notes.doubt("It would be one line: it has carriage returns (CR) but no line feeds (LF).");
             }
             // joined files have byte order marks in the middle
             text = skipsBlanks && text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
@@ -66,6 +66,7 @@ final class LineRecords implements FileRecords {
                     "Line " + line + " has quotes, which are kept. CSV with a key column loses those of its cells.",
                     "format=csv");
         }
+        notes.doubtIfRounded(key);
         return record(FileText.requireUtf8(key.getBytes(ISO_8859_1)), value);
     }
 

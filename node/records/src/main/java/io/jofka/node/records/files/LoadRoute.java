@@ -3,7 +3,6 @@ package io.jofka.node.records.files;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.records.produce.ChunkedProduce;
 import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.rest.Parameters;
@@ -23,7 +22,7 @@ import java.util.Optional;
  *
  * @param directory for the bodies of requests while they run
  */
-public record LoadRoute(DataContext context, MetadataImages images, ProduceRoutes produce, Path directory) {
+public record LoadRoute(DataContext context, ProduceRoutes produce, Path directory) {
     /** The text of a record may be this much longer than its stored bytes. */
     private static final int MAX_EXPANSION = 8;
 
@@ -45,9 +44,9 @@ public record LoadRoute(DataContext context, MetadataImages images, ProduceRoute
         String part = params.choice("part", "whole", "whole", "more", "last");
         boolean isDryRun = params.flag("dryRun").orElse(false);
         long maxRecords = params.integer("maxRecords", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        Notes notes = new Notes();
+        Notes notes = new Notes(params.flag("acceptDoubtful").orElse(false));
         ChunkedProduce chunks = produce.chunks(request, response, topic, params);
-        RecordCompletion completion = new RecordCompletion(context.limits(), images, chunks, params, notes);
+        RecordCompletion completion = new RecordCompletion(context, chunks, params, notes);
         long maxRecordBytes = Math.max(
                 context.limits().maxLineBytes(),
                 Math.min(

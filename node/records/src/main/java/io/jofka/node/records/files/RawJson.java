@@ -134,6 +134,10 @@ final class RawJson {
                         .flatMap(inner -> member(members(inner), name.substring(dot + 1)));
     }
 
+    static boolean isObjectOrArray(byte[] text) {
+        return JsonText.isObjectOrArray(text, 0, text.length, MAX_DEPTH);
+    }
+
     static boolean isNull(byte @Nullable [] value) {
         return value == null || value[0] == 'n';
     }

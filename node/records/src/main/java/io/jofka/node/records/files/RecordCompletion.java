@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.json.JsonText;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.records.produce.ChunkedProduce;
 import io.jofka.node.records.produce.PartInput;
 import io.jofka.node.records.produce.RecordFields;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -27,6 +27,7 @@ final class RecordCompletion {
     private final DataLimits limits;
     private final ChunkedProduce produce;
     private final DumpPartitions partitions;
+    private final DumpSchemas schemas;
     private final Notes notes;
     private final byte @Nullable [] key;
     private final List<RecordHeader> headers;
@@ -42,12 +43,13 @@ final class RecordCompletion {
     private @Nullable PossibleMessages messages;
 
     /** Throws a problem for invalid parameters. */
-    RecordCompletion(DataLimits limits, MetadataImages images, ChunkedProduce produce, Parameters params, Notes notes) {
-        this.limits = limits;
+    RecordCompletion(DataContext context, ChunkedProduce produce, Parameters params, Notes notes) {
+        this.limits = context.limits();
         this.produce = produce;
         this.notes = notes;
-        partitions = new DumpPartitions(
-                images.current(), produce.target(), params.flag("repartition").orElse(false), notes);
+        partitions = new DumpPartitions(produce.target(), params.flag("repartition").orElse(null), notes);
+        schemas = new DumpSchemas(
+                context.schemas(), produce.target().topic().name(), !params.flag("encode").orElse(true));
         key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
         List<RecordHeader> added =
                 params.all("header").stream().map(RecordCompletion::header).toList();
@@ -82,6 +84,11 @@ final class RecordCompletion {
         return new RecordHeader(
                 pair.substring(0, equals),
                 ByteBuffer.wrap(pair.substring(equals + 1).getBytes(UTF_8)));
+    }
+
+    /** See {@link DumpSchemas#translate}. */
+    FileRecord withSchemasOfCluster(FileRecord record) {
+        return schemas.translate(record);
     }
 
     boolean encodesValues() {
@@ -137,7 +144,7 @@ final class RecordCompletion {
                 ? !JsonText.isJson(bytes, 0, bytes.length, limits.maxJsonDepth())
                 : !encodesValues() || namesSchema(bytes, RecordPart.VALUE)) {
             return new FileRecord.Part(bytes, isEdit ? FileRecord.Kind.TEXT : FileRecord.Kind.STORED);
-        } else if (value.kind() == FileRecord.Kind.ROW) {
+        } else if (value.kind() == FileRecord.Kind.ROW || value.kind() == FileRecord.Kind.TEXT) {
             return new FileRecord.Part(bytes, value.kind(), schemaId, message);
         }
         try {

@@ -17,14 +17,12 @@ import io.jofka.node.records.read.ReadOptions;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.records.read.RecordPrinter;
-import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import io.jofka.node.rest.data.schema.RecordDecoder;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -41,7 +39,7 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
         Parameters params = Parameters.of(request);
         TopicImage topic = TopicLookup.find(images, name);
         RecordFormat format = RecordFormat.of(params, true);
-        CompleteStream stream = new CompleteStream(context, response, printer(request, params, name, format));
+        CompleteStream stream = new CompleteStream(context, response, printer(request, params, topic, format));
         context.admission().tails().admit(() -> {
             if (params.has("records")) {
                 sendSelection(params, topic, stream);
@@ -51,14 +49,13 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
         });
     }
 
-    private RecordPrinter printer(ServerRequest request, Parameters params, String topic, RecordFormat format) {
+    private RecordPrinter printer(ServerRequest request, Parameters params, TopicImage topic, RecordFormat format) {
         boolean isRaw = params.flag("raw").orElse(false);
         boolean isCsv = params.has("type")
                 ? params.choice("type", "csv", "csv", "json").equals("csv")
                 : MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.CSV, MediaTypes.NDJSON))
                         .equals(MediaTypes.CSV);
-        RecordContents contents = new RecordContents(
-                topic, isRaw ? RecordDecoder.NONE : context.schemas().decoder(RecordWriter.mayDescribe()), format);
+        RecordContents contents = new RecordContents(topic, context.schemas(), format, isRaw);
         if (!isCsv) {
             Stream.of("columns", "heading", "spreadsheet")
                     .filter(params::has)
@@ -70,7 +67,7 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
         }
         List<String> columns = params.text("columns")
                 .map(text -> List.of(text.split(",", -1)))
-                .orElse(isRaw ? null : CsvPrinter.PROPERTIES.subList(0, CsvPrinter.PROPERTIES.indexOf("_topic")));
+                .orElse(isRaw ? null : PropertyColumns.DEFAULT);
         if (columns != null && (columns.contains("") || columns.size() > MAX_COLUMNS)) {
             throw ProblemException.parameter(
                     "columns", "The columns must be 1 to " + MAX_COLUMNS + " names, separated by commas.");

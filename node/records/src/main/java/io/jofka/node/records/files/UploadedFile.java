@@ -6,16 +6,25 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A file with its options, whose records can be read several times. Methods throw {@link InvalidFile}. Not thread-safe. */
 final class UploadedFile {
+    /** What curl sends with {@code -d} and {@code --data-binary}, unless it is told another type. */
+    private static final String TYPE_OF_CURL = "application/x-www-form-urlencoded";
+
+    private static final Pattern LINE_COMMENT = Pattern.compile("(^|[}\\]])\\s*//");
+
     private final Upload upload;
     private final FileOptions options;
     private final Notes notes;
     private long length;
     private long lines;
     private @Nullable FileFormat format;
+
+    /** Null until the file has been opened. The whole lines of a part may not show it. */
+    private @Nullable Boolean isOneArray;
 
     UploadedFile(Upload upload, FileOptions options, Notes notes) {
         this.upload = upload;
@@ -41,16 +50,41 @@ final class UploadedFile {
     }
 
     /** For a part of a stream: leaves out what the next part may continue. That is everything of tables, arrays and packed files. */
-    void cutAfterWholeRecords(boolean isOneRecord) throws IOException {
-        if (isOneRecord || format == FileFormat.WHOLE || isPackedOrWide()) {
-            length = 0;
+    void cutAfterWholeRecords() throws IOException {
+        if (options.isEdit() || format == FileFormat.WHOLE || isPackedOrWide()) {
+            leaveAll();
             return;
         }
-        FileFormat used = detectFormat(openText());
-        cutAfterLine(used.isTable() ? 0 : Long.MAX_VALUE);
-        if (used == FileFormat.VALUES || used == FileFormat.JSON) {
-            cutAfterLine(JsonSplitter.countWholeLines(openText()).orElse(lines));
+        FileText text = openText();
+        String sample = text.sample();
+        if (format == null && FormatGuess.needsMore(sample)) {
+            leaveAll();
+            return;
         }
+        FileFormat used = detectFormat(text);
+        boolean isArray = used == FileFormat.VALUES && mayBeOneArray(sample);
+        cutAfterLine(used.isTable() || isArray ? 0 : Long.MAX_VALUE);
+        if (used == FileFormat.VALUES || used == FileFormat.JSON) {
+            cutAfterLine(JsonSplitter.countWholeLines(openText(), used == FileFormat.JSON).orElse(lines));
+        }
+    }
+
+    /** Leaves the whole part of a stream to the next one. */
+    void leaveAll() {
+        length = 0;
+        lines = 0;
+    }
+
+    /** Among other values, an array is a value too. */
+    private boolean mayBeOneArray(String sample) {
+        isOneArray = isOneArray != null ? isOneArray : options.firstLine() == 1
+                && !options.isEdit()
+                && switch (JsonStart.of(sample)) {
+                    case NOTHING, ARRAY -> true;
+                    case OBJECT, LINES_OF_ARRAYS -> false;
+                    case OTHER, DUMP -> FileFormat.NO_DATA.matcher(sample).replaceFirst("").startsWith("[");
+                };
+        return isOneArray;
     }
 
     /** Only in other text is each line feed one byte of the file. */
@@ -86,9 +120,7 @@ final class UploadedFile {
 
     private FileFormat detectFormat(FileText text) {
         if (format == null) {
-            format = options.guessesFormat()
-                    ? FileFormat.guess(options.name(), text.sample())
-                    : FileFormat.byDefault(options.name(), text.sample(), notes);
+            format = options.guess().of(text.sample());
         }
         return format;
     }
@@ -99,12 +131,29 @@ final class UploadedFile {
             return new WholeFile(upload.openText(length));
         }
         FileText text = openText();
-        return switch (detectFormat(text)) {
+        FileFormat used = detectFormat(text);
+        doubtIfJoined(text.sample(), used);
+        return switch (used) {
             case LINES, WHOLE -> new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes);
-            case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine()), notes);
-            case VALUES -> new JsonValues(new JsonSplitter(text, options.firstLine()), options.keyField());
+            case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine(), true));
+            case VALUES -> new JsonValues(new JsonSplitter(text, options.firstLine(), mayBeOneArray(text.sample())), options.keyField(), notes);
             case CSV, TSV -> new CsvRecords(new CsvTable(text, options.table(), notes), options, cells, notes);
         };
+    }
+
+    /** {@code curl -d @FILE} removes all line ends. Only JSON objects and arrays can be told apart without them. */
+    private void doubtIfJoined(String sample, FileFormat used) {
+        if (sample.isEmpty() || sample.contains("\n") || sample.contains("\r") || options.isEdit()) {
+            return;
+        }
+        boolean needsLines = (used != FileFormat.VALUES && used != FileFormat.JSON)
+                || JsonStart.of(sample) == JsonStart.OTHER
+                || LINE_COMMENT.matcher(sample).find();
+        if ((used.isTable() && options.table().columns() == null)
+                || (needsLines && options.guess().mediaType().equals(TYPE_OF_CURL))) {
+            notes.doubt(
+                    "The file has no line feed. curl -d removes them, so send a file with --data-binary @FILE. A single line needs one at its end.");
+        }
     }
 
     /** One record with all bytes. */

@@ -11,6 +11,7 @@ import io.jofka.node.rest.data.schema.Columns;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +25,7 @@ class CellReaderTest {
                 option.contains("/") ? ZoneId.of(option) : null,
                 false);
         return new CellReader(
-                        new Columns(Map.of("c", type), false),
+                        new Columns(Map.of("c", type), Set.of(), false),
                         notation,
                         all -> column.forEach(cell -> all.read("c", cell, false)))
                 .read("c", column.getFirst(), false);

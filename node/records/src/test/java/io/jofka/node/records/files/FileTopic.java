@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A new topic with one partition, into which a test loads files. */
+/** A new topic into which a test loads files. */
 final class FileTopic {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,8 +29,12 @@ final class FileTopic {
     }
 
     FileTopic(DataServer server, Map<String, String> configs) {
+        this(server, 1, configs);
+    }
+
+    FileTopic(DataServer server, int partitions, Map<String, String> configs) {
         this.server = server;
-        server.images.topic(name, 1, configs);
+        server.images.topic(name, partitions, configs);
     }
 
     static byte[] utf8(String text) {
@@ -43,6 +47,15 @@ final class FileTopic {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** As curl sends a body whose type it is not told. */
+    HttpResponse<String> curl(String content, String query) {
+        return server.post(
+                "/topics/" + name + "/records/file?" + query,
+                utf8(content),
+                "Content-Type",
+                "application/x-www-form-urlencoded");
     }
 
     HttpResponse<String> post(byte[] content, String query, String... headers) {

@@ -101,14 +101,6 @@ class LoadFileTest {
     }
 
     @Test
-    void aRowOfTotalsIsStoredWithANote() {
-        assertThat(read(utf8("item,qty\ntotal recall,1\nb,2"), "format=csv"), hasSize(2));
-        assertThat(notes, hasSize(0));
-        assertThat(read(utf8("item,qty\na,1\nb,2\nTotal,3"), "format=csv"), hasSize(3));
-        assertThat(notes, contains(containsString("such as Total")));
-    }
-
-    @Test
     void linesWithKeysHaveNeitherBlankLinesNorMarks() {
         assertThat(read(utf8("k\tv\tw\n\n \n\uFEFF\n\uFEFFo\tp"), "keySeparator=%5Ct"), contains("k=v\tw", "o=p"));
         assertThat(read(utf8("a;{\"b\":1}\n\"a\";\"b\"\nc;\"d\""), "keySeparator=%3B"), hasSize(3));
@@ -227,7 +219,6 @@ class LoadFileTest {
     @ValueSource(strings = {"[\n {\n  \"id\": 1.50\n },\n \"a ]\",\n 2\n]\n", "{\r\n\"id\": 1.50}\"a ]\" 2"})
     void jsonThatSpansLinesIsNotCutToPieces(String text) {
         assertThat(read(utf8(text), ""), contains("{\"id\":1.50}", "\"a ]\"", "2"));
-        assertThat(notes, contains(containsString("read as JSON")));
     }
 
     @ParameterizedTest
@@ -277,7 +268,7 @@ class LoadFileTest {
                 "{\"a\":1,,}",
                 "{\"a\":1\n{\"a\":2}",
                 "{\"a\":\"x\n\"}",
-                "[1]\n[2]",
+                "[1][2]",
                 "{a:1}",
                 "}"
             })
@@ -341,7 +332,7 @@ class LoadFileTest {
         String rows = "a,b\n" + "1,2\n".repeat(50_000);
 
         assertThat(rejection(utf8(rows + "1,2,3"), "format=csv"), startsWith("Line 50002: The row has 3 cells"));
-        assertThat(rejection(utf8(rows + "x".repeat(1_100_000)), ""), containsString("max.message.bytes"));
+        assertThat(rejection(utf8(rows + "x".repeat(1_100_000)), "format=lines"), containsString("max.message.bytes"));
         assertThat(
                 rejection(utf8(rows + "\"" + "x".repeat(9_000_000)), "format=csv"),
                 containsString("A quote may not be closed"));
@@ -373,6 +364,9 @@ class LoadFileTest {
         "'{\"a\":\"}\\\"\"}\n{\n \"b\": [1,\n2]\n} 12\n345', format=values",
         "'// a {\n{\"a\":1,// }\n}\n2 // b\n', format=values",
         "'{\"a\":1}\n[\n2,\n3\n]\n', format=values",
+        "'// a\n[1,\n2]\n', format=values",
+        "'[1,2]\n\n[3]\n', format=values",
+        "'a,b\n1,\"x\ny\"\n2,z\n', format=auto",
         "'a,b\n1,\"x\ny\"\n2,z\n', format=csv"
     })
     void aStreamGivesTheRecordsOfItsFileWhereverItIsCut(String text, String query) {

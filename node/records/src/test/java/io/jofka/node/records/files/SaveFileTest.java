@@ -10,7 +10,10 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.records.DataServer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SaveFileTest {
     private static final DataServer SERVER = new DataServer();
 
+    private static final List<String> SAVES =
+            List.of("", "spreadsheet=true", "raw=true", "raw=true&spreadsheet=true", "type=json", "type=json&raw=true");
+
     private final FileTopic topic = new FileTopic(SERVER);
 
     @AfterAll
@@ -27,9 +33,9 @@ class SaveFileTest {
         SERVER.close();
     }
 
-    private List<String> copied(String save, String format) {
+    private List<String> copied(String save) {
         FileTopic copy = new FileTopic(SERVER);
-        copy.load(utf8(topic.save(save).body()), "format=" + format);
+        copy.load(utf8(topic.save(save).body()), "");
         return copy.records();
     }
 
@@ -60,6 +66,9 @@ class SaveFileTest {
                 "a\"b\r\nc",
                 "007",
                 "=\"007\"",
+                "base64:AA==",
+                "4.01234E+12",
+                "{\"_key\":1,\"_value\":2}",
                 "\0\1"
             })
     void aDumpIsReadBackByteForByteAndHasNoFormula(String value) {
@@ -67,9 +76,7 @@ class SaveFileTest {
 
         assertThat(topic.save("type=json&raw=true").body().lines().count(), is(1L));
         assertThat(topic.save("raw=true").body(), not(matchesPattern("(?s).*,\"\\s*[-=+@\t].*")));
-        assertThat(copied("type=json&raw=true", "json"), contains("+k=[h=1]" + value));
-        assertThat(copied("raw=true", "csv"), contains("+k=[h=1]" + value));
-        assertThat(copied("raw=true&spreadsheet=true", "csv"), contains("+k=[h=1]" + value));
+        SAVES.forEach(save -> assertThat(save, copied(save), contains("+k=[h=1]" + value)));
     }
 
     @Test
@@ -77,14 +84,83 @@ class SaveFileTest {
         topic.load(new byte[] {-1, 0, 1}, "format=whole");
         topic.load(utf8("k:"), "keySeparator=:&tombstones=true");
 
-        assertThat(copied("type=json&raw=true", "json"), contains("/wAB", "k=null"));
-        assertThat(copied("raw=true", "csv"), contains("/wAB", "k=null"));
+        SAVES.forEach(save -> assertThat(save, copied(save), contains("/wAB", "k=null")));
         assertThat(topic.save("columns=_key,_value").body(), is("_key,_value\r\n,\"base64:/wAB\"\r\nk,\r\n"));
     }
 
     @Test
+    void columnsKeepNullsEmptyTextsAndTextThatALoadWouldDoubt() {
+        List<String> values = List.of("{\"a\":\"Total\",\"b\":null}", "{\"a\":\"\",\"b\":\"\"}", "{\"a\":null,\"b\":\"x\"}");
+        topic.load(utf8(String.join("\n", values)), "key=");
+
+        assertThat(topic.save("columns=a,b").body(), is("a,b\r\n\"Total\",\r\n\"\",\"\"\r\n,x\r\n"));
+        assertThat(copied("columns=_key,a,b"), is(values.stream().map(value -> "=" + value).toList()));
+    }
+
+    @Test
+    void anEditOfAColumnBesideTheWholeValueIsNotLost() {
+        topic.load(utf8("{\"n\":{\"m\":1},\"s\":\"old\"}"), "key=k");
+        String edited = topic.save("columns=_key,s,_value").body().replace(",old,", ",new,");
+        FileTopic copy = new FileTopic(SERVER);
+
+        assertThat(copied("columns=_key,n.m,s,_value"), is(topic.records()));
+        assertThat(copy.rejection(utf8(edited), ""), containsString("[\"drop=_value\",\"drop=s\"]"));
+        copy.load(utf8(edited), "drop=_value");
+        assertThat(copy.records(), contains("k={\"s\":\"new\"}"));
+    }
+
+    @Test
+    void anEmptyTopicLoadsAgain() {
+        SAVES.forEach(save -> assertThat(save, copied(save), is(List.of())));
+    }
+
+    /** As release 0.1.0 saves a record with a header, and a tombstone. */
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+            {"topic":"t","partition":0,"offset":0,"timestampMs":1,"headers":[{"name":"h","value":"1"}],"value":{"n":1}}
+            {"topic":"t","partition":0,"offset":1,"timestampMs":1,"key":"k"}
+            """, """
+            topic,partition,offset,timestamp,key,value,headers,tombstone,keyBase64,valueBase64
+            t,0,0,"2026-01-31T08:00:00Z",,"{""n"":1}","[{""name"":""h"",""value"":""1""}]",,,
+            t,0,1,"2026-01-31T08:00:00Z",k,,,true,,
+            """, """
+            _timestamp,_partition,_offset,_key,_value,_headers
+            "2026-01-31T08:00:00Z",0,0,,"{""n"":1}","[{""name"":""h"",""value"":""1""}]"
+            "2026-01-31T08:00:00Z",0,1,k,,
+            """})
+    void filesOfEarlierReleasesLoad(String file) {
+        topic.load(utf8(file), "");
+
+        assertThat(topic.records(), contains("[h=1]{\"n\":1}", "k=null"));
+    }
+
+    private static List<String> partitionsOfKeys(int partitions, String file, String query) {
+        FileTopic copy = new FileTopic(SERVER, partitions, Map.of());
+        copy.load(utf8(file), query);
+        return copy.save("columns=_key,_partition").body().lines().sorted().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "raw=true", "type=json"})
+    void recordsKeepTheirPartitionsOnlyIfTheirNumberIsTheSame(String save) {
+        String keys = IntStream.range(0, 9).mapToObj(n -> "k" + n + ":v\n").collect(Collectors.joining());
+        FileTopic source = new FileTopic(SERVER, 3, Map.of());
+        source.load(utf8(keys), "keySeparator=:&partition=2");
+        // the topic of another cluster is unknown here
+        String file = source.save(save).body().replace(source.name, "elsewhere");
+        List<String> kept = partitionsOfKeys(3, keys, "keySeparator=:&partition=2");
+
+        assertThat(partitionsOfKeys(3, file, ""), is(kept));
+        assertThat(partitionsOfKeys(6, file, "repartition=false"), is(kept));
+        assertThat(partitionsOfKeys(3, file, "repartition=true"), is(partitionsOfKeys(3, keys, "keySeparator=:")));
+        for (int count : List.of(2, 6)) {
+            assertThat(partitionsOfKeys(count, file, ""), is(partitionsOfKeys(count, keys, "keySeparator=:")));
+        }
+    }
+
+    @Test
     void jsonIsIncludedOnlyIfItIsJsonForOthersToo() {
-        topic.load(utf8("{\"a\":+1}\n{\"a\":1e5}"), "");
+        topic.load(utf8("{\"a\":+1}\n{\"a\":1e5}"), "format=lines");
 
         assertThat(
                 topic.save("type=json").body().lines().toList(),
@@ -106,7 +182,7 @@ class SaveFileTest {
 
     @Test
     void aSearchOrASelectionIsSavedWholeOrNotAtAll() {
-        topic.load(utf8("{\"n\":{\"m\":0}}\n{\"n\":{\"m\":1}}\ntext\n{\"n\":{\"m\":3}}"), "");
+        topic.load(utf8("{\"n\":{\"m\":0}}\n{\"n\":{\"m\":1}}\ntext\n{\"n\":{\"m\":3}}"), "format=lines");
         String search = "columns=_offset,n.m&where=value.n.m%3E0";
 
         assertThat(topic.save(search + "&skipFailed=true").body(), is("_offset,\"n.m\"\r\n1,1\r\n3,3\r\n"));

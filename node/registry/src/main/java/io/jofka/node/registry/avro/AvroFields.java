@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +95,11 @@ final class AvroFields {
 
     static Columns columns(AvroType record) {
         Map<String, Columns.Type> types = new HashMap<>();
+        Set<String> nullable = new HashSet<>();
         for (int i = 0; i < record.children.length; i++) {
+            if (record.children[i].branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL)) {
+                nullable.add(record.names.get(i));
+            }
             types.put(
                     record.names.get(i),
                     record.children[i].branches().stream()
@@ -102,7 +108,7 @@ final class AvroFields {
                             .reduce(Columns.Type::or)
                             .orElse(Columns.Type.OTHER));
         }
-        return new Columns(types, false);
+        return new Columns(types, nullable, false);
     }
 
     private static Columns.Type columnType(AvroType type) {

@@ -12,6 +12,7 @@ import io.jofka.node.rest.data.json.TextValues;
 import io.jofka.node.rest.data.schema.Columns;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -152,12 +153,16 @@ final class CsvCoercion {
     }
 
     Columns columns(StepBudget steps) {
-        return new Columns(
-                objects.stream()
-                        .flatMap(object -> object.declared(steps).stream())
-                        .distinct()
-                        .collect(Collectors.toMap(name -> name, name -> type(shapesOf(name, steps)))),
-                true);
+        Map<String, Columns.Type> types = new HashMap<>();
+        Set<String> optional = new HashSet<>();
+        objects.stream().flatMap(object -> object.declared(steps).stream()).distinct().forEach(name -> {
+            List<Shape> shapes = shapesOf(name, steps);
+            types.put(name, type(shapes));
+            if (!required.contains(name) || shapes.isEmpty() || allow(shapes, Shape.Kind.NULL)) {
+                optional.add(name);
+            }
+        });
+        return new Columns(types, optional, true);
     }
 
     private static Columns.Type type(List<Shape> shapes) {

@@ -30,6 +30,10 @@ final class ProtobufFields {
     static Columns columns(MessageType message) {
         return new Columns(
                 Stream.of(message.fields).collect(Collectors.toMap(field -> field.name, ProtobufFields::columnType)),
+                Stream.of(message.fields)
+                        .filter(field -> !field.required)
+                        .map(field -> field.name)
+                        .collect(Collectors.toSet()),
                 false);
     }
 

@@ -14,8 +14,10 @@ import io.jofka.node.rest.data.schema.SchemaChoices;
 import io.jofka.node.rest.data.schema.TopicSchemas;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.Platform;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,24 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     @Override
     public RecordDecoder decoder(Predicate<String> mayDescribe) {
         return new PlainJsonDecoder(lookup, mayDescribe);
+    }
+
+    @Override
+    public Optional<UUID> guid(int id) {
+        return lookup.catalog.guid(id);
+    }
+
+    @Override
+    public Optional<Integer> id(String topic, RecordPart part, UUID guid) {
+        boolean isCurrent = lookup.catchUp();
+        WireFormat wire = new WireFormat();
+        ByteBuffer name = WireFormat.withGuid(guid, new byte[0], 0);
+        TopicSchema schema =
+                wire.read(name, null) ? lookup.subjects(lookup.rule(topic, part)).find(wire) : null;
+        if (schema == null && !isCurrent) {
+            throw SchemaLookup.metadataBehind("schema " + guid);
+        }
+        return Optional.ofNullable(schema).map(found -> found.id);
     }
 
     @Override

@@ -1,15 +1,18 @@
 package io.jofka.node.rest.data.schema;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The top-level fields of a schema, as the columns of a table.
  *
+ * @param optional the fields that can be null, or absent without getting a default
  * @param isJsonSchema such a schema also accepts other columns, and stores times as the text that it gets
  */
-public record Columns(Map<String, Type> types, boolean isJsonSchema) {
-    public static final Columns NONE = new Columns(Map.of(), false);
+public record Columns(Map<String, Type> types, Set<String> optional, boolean isJsonSchema) {
+    public static final Columns NONE = new Columns(Map.of(), Set.of(), false);
 
     /** The kinds of fields whose cells spreadsheets write in several ways. */
     public enum Type {
@@ -31,6 +34,8 @@ public record Columns(Map<String, Type> types, boolean isJsonSchema) {
     public Columns or(Columns other) {
         Map<String, Type> all = new HashMap<>(types);
         other.types.forEach((name, type) -> all.merge(name, type, Type::or));
-        return new Columns(all, isJsonSchema || other.isJsonSchema);
+        Set<String> either = new HashSet<>(optional);
+        either.addAll(other.optional);
+        return new Columns(all, either, isJsonSchema || other.isJsonSchema);
     }
 }

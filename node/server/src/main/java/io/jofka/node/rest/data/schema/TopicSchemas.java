@@ -2,6 +2,7 @@ package io.jofka.node.rest.data.schema;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The schemas of topics. The default methods are those of a node without a registry. Thread-safe. */
@@ -21,6 +22,16 @@ public interface TopicSchemas {
     /** Whether the topic requires a schema for keys or values. Quick. */
     default boolean isTyped(String topic) {
         return false;
+    }
+
+    /** What identifies a schema in all clusters. */
+    default Optional<UUID> guid(int id) {
+        return Optional.empty();
+    }
+
+    /** The id of the schema with this GUID; of several, one that the topic accepts. May block to fetch metadata, or throw a problem. */
+    default Optional<Integer> id(String topic, RecordPart part, UUID guid) {
+        return Optional.empty();
     }
 
     /** @param choices shared by the encoders of a request */
