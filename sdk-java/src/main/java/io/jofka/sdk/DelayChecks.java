@@ -36,7 +36,7 @@ final class DelayChecks {
         }
         HttpRequest dryRun = HttpRequest.of(
                         "POST", "/api/v1/topics/" + HttpRequest.encoded(topic) + "/records?dryRun=true")
-                .json(Map.of("records", List.of(Map.of("delayMs", delayMs))))
+                .json(Map.of("records", List.of(Map.of("delayMs", delayMs, "tombstone", true))))
                 .asRepeatable();
         // whatever else is wrong with this record says nothing about the real one
         HttpResponse response = nodes.call(dryRun, problem -> problem.status() == 400 || problem.status() == 422);

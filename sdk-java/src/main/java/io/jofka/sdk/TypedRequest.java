@@ -37,7 +37,9 @@ record TypedRequest(TopicSchemas schemas, JsonEncoding encoding) {
                     record.timestamp() == null ? null : record.timestamp().toEpochMilli());
             putPart(members, "key", record.key(), record.headers(), pointer);
             putPart(members, "value", record.value(), record.headers(), pointer);
-            if (members.containsKey("value")) {
+            if (record.value() == null) {
+                members.put("value", "null");
+            } else if (members.containsKey("value")) {
                 put(members, "valueSchemaId", encoding.schemaId());
                 put(members, "valueMessage", encoding.message());
             }

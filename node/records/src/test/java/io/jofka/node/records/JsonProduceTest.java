@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,11 +76,27 @@ class JsonProduceTest {
     }
 
     @Test
-    void absentAndNullAreTombstones() {
-        server.post("/topics/tombstones/records", "{\"records\":[{\"key\":\"k\"},{\"key\":null,\"value\":null},{}]}");
+    void onlyAnExplicitRequestStoresATombstone() {
+        String path = "/topics/tombstones/records";
+        for (String record : List.of(
+                "{}",
+                "{'key':'k'}",
+                "{'topic':'read','offset':3,'key':'k'}",
+                "{'valueBase64':null}",
+                "{'tombstone':null}",
+                "{'tombstone':false}",
+                "{'tombstone':false,'value':null}",
+                "{'tombstone':'true'}",
+                "{'tombstone':true,'value':''}",
+                "{'tombstone':true,'valueBase64':''}")) {
+            String body = "{'records':[{'value':1}," + record + "]}";
+            assertThat(record, server.post(path, body.replace('\'', '"')).statusCode(), is(422));
+        }
+        server.post(path, """
+                {"records":[{"key":"k","tombstone":true},{"key":null,"value":null},{"value":"","tombstone":false}]}""");
         String page = server.get("/topics/tombstones/partitions/0/records").body();
-        assertThat(page, containsString("\"key\":\"k\",\"value\":null}"));
-        assertThat(page, containsString("\"nextOffset\":3,\"highWatermark\":3,\"logStartOffset\":0"));
+        assertThat(page, containsString("\"key\":\"k\",\"value\":null,\"tombstone\":true}"));
+        assertThat(page, containsString("\"value\":\"\"}],\"nextOffset\":3,\"highWatermark\":3,\"logStartOffset\":0"));
     }
 
     @Test

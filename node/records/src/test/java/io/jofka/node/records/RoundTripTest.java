@@ -1,12 +1,15 @@
 package io.jofka.node.records;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.node.rest.RandomJson;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RoundTripTest {
     private static final int RECORDS = 400;
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final List<String> CONFUSING =
+            List.of("[7]", "[]", "{}", "{\"a\":null}", "7", "-0.5", "true", "false", "null", "\"quoted\"", "\"[7]\"");
     private static DataServer server;
 
     @BeforeAll
@@ -79,6 +84,117 @@ class RoundTripTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 20, 300})
+    void whatIsPostedIsReadAndWhatIsReadIsPostedAsTheSameRecord(long seed) throws Exception {
+        RandomJson random = new RandomJson(new Random(seed));
+        ArrayNode posted = MAPPER.createArrayNode();
+        for (int i = 0; i < RECORDS; i++) {
+            posted.add(confusingRecord(random));
+        }
+        String topic = store("posted-" + seed, posted);
+        JsonNode stored = read(topic, "base64");
+
+        JsonNode read = read(topic, "auto");
+        for (int i = 0; i < RECORDS; i++) {
+            for (String member : List.of("key", "value", "headers")) {
+                if (posted.get(i).has(member)) {
+                    assertThat(
+                            posted.get(i).toString(),
+                            read.get(i).path(member),
+                            is(posted.get(i).path(member)));
+                }
+            }
+        }
+        for (String format : List.of("auto", "schema", "base64", "text")) {
+            JsonNode copies = read(store(topic + format, withoutNulls(read(topic, format))), "base64");
+            for (int i = 0; i < RECORDS; i++) {
+                // an object that is read as text is posted as text, and gets the header that says so
+                boolean isText = format.equals("text");
+                assertThat(
+                        format,
+                        isText ? withoutTypes(copies.get(i)) : copies.get(i),
+                        is(isText ? withoutTypes(stored.get(i)) : stored.get(i)));
+            }
+        }
+    }
+
+    @Test
+    void aTypeHeaderIsAddedOnlyWhereAReadWouldDiffer() throws Exception {
+        String topic = store("marked", MAPPER.readTree("""
+                [{"key":"7","value":[7]},{"value":"null"},{"value":9007199254740993},{"key":7,"value":"[7]"},
+                 {"value":"[7]","headers":[{"name":"content-type","value":"text/plain"}]}]"""));
+
+        assertThat(
+                read(topic, "text")
+                        .valueStream()
+                        .map(record -> record.path("value").asText() + record.findValuesAsText("name"))
+                        .toList(),
+                contains(
+                        "[7][]",
+                        "null[]",
+                        "9007199254740993[]",
+                        "[7][jofka-key-type, jofka-value-type]",
+                        "[7][content-type]"));
+        assertThat(read(topic, "auto").at("/2/value").textValue(), is("9007199254740993"));
+        assertThat(read(topic, "json").at("/1/value").textValue(), is("null"));
+    }
+
+    /** A record whose parts have the same bytes as others of another type, with headers that may suggest either. */
+    private static ObjectNode confusingRecord(RandomJson random) throws Exception {
+        ObjectNode record = MAPPER.createObjectNode().put("timestampMs", random.below(1_000_000));
+        for (String part : List.of("key", "value")) {
+            String json = CONFUSING.get(random.below(CONFUSING.size()));
+            switch (random.below(7)) {
+                case 0 -> record.put(part + "Base64", random.bytes());
+                case 1 -> record.put(part + "Base64", json.getBytes(StandardCharsets.UTF_8));
+                case 2 -> record.put(part, random.below(2) == 0 ? "" : random.text());
+                case 3 -> record.put(part, json);
+                case 4 -> record.put(part, " " + json + "\n");
+                default -> record.set(part, MAPPER.readTree(json));
+            }
+        }
+        if (record.path("key").isNull()) {
+            record.remove("key");
+        }
+        for (int i = random.below(5) - 1; i > 0; i--) {
+            ObjectNode header = record.withArray("headers").addObject();
+            header.put("name", List.of("", "a", "content-type", "Content-Type").get(random.below(4)));
+            switch (random.below(5)) {
+                case 0 -> header.put("valueBase64", "/wA=");
+                case 1 -> header.put("value", "text/plain; charset=utf-8");
+                case 2 -> header.put("value", "application/json");
+                case 3 -> header.put("value", random.below(2) == 0 ? "" : "[7]");
+                default -> {}
+            }
+        }
+        return record;
+    }
+
+    private static String store(String topic, JsonNode records) {
+        server.topic(topic, 1);
+        HttpResponse<String> response = server.post("/topics/" + topic + "/records", "{\"records\":" + records + "}");
+        assertThat(response.body(), response.statusCode(), is(200));
+        return topic;
+    }
+
+    private static JsonNode read(String topic, String format) throws Exception {
+        return MAPPER.readTree(server.get("/topics/" + topic + "/partitions/0/records?maxRecords=1000&format=" + format)
+                        .body())
+                .required("records");
+    }
+
+    /** As generated clients send them. */
+    private static JsonNode withoutNulls(JsonNode records) {
+        records.forEach(record -> ((ObjectNode) record).properties().removeIf(member -> member.getValue()
+                .isNull()));
+        return records;
+    }
+
+    private static JsonNode withoutTypes(JsonNode record) {
+        return record.<ObjectNode>deepCopy().set("headers", MAPPER.createArrayNode().addAll(ownHeaders(record)));
+    }
+
     /** JSON.stringify writes this for an emoji that a slice has cut in half. */
     @Test
     void jsonWithAnUnpairedSurrogateStaysJsonWhileTextWithOneNamesItsRecord() {
@@ -105,7 +221,9 @@ class RoundTripTest {
     @Test
     void aDryRunNamesThePartitionsThatTheRecordsThenGet() throws Exception {
         server.topic("placed", 7);
-        String body = "{\"records\":[{\"key\":\"a\"},{\"key\":\"b\"},{\"key\":\"a\",\"partition\":3},{\"key\":\"c\"}]}";
+        String body = """
+                {"records":[{"key":"a","value":1},{"key":"b","value":2},{"key":"a","value":3,"partition":3},
+                            {"key":"c","value":4}]}""";
 
         JsonNode planned = MAPPER.readTree(
                 server.post("/topics/placed/records?dryRun=true", body).body());
@@ -145,8 +263,9 @@ class RoundTripTest {
     }
 
     private static String record(Sent record) {
-        List<String> members =
-                new ArrayList<>(List.of(record.value().member(), record.key().member()));
+        String given = record.value().member();
+        List<String> members = new ArrayList<>(List.of(
+                given.isEmpty() ? "\"tombstone\":true" : given, record.key().member()));
         List<String> headers = new ArrayList<>();
         for (Header header : record.headers()) {
             String value = header.value().member();
@@ -175,9 +294,10 @@ class RoundTripTest {
             assertThat(what, read.path("timestampMs").asLong(), is(record.timestampMs()));
             same(what, read, "key", record.key().bytes());
             same(what, read, "value", record.value().bytes());
-            assertThat(what, read.path("headers").size(), is(record.headers().size()));
+            List<JsonNode> headers = ownHeaders(read);
+            assertThat(what, headers.size(), is(record.headers().size()));
             for (int h = 0; h < record.headers().size(); h++) {
-                JsonNode header = read.path("headers").get(h);
+                JsonNode header = headers.get(h);
                 assertThat(
                         what,
                         header.path("name").asText(),
@@ -185,6 +305,13 @@ class RoundTripTest {
                 same(what, header, "value", record.headers().get(h).value().bytes());
             }
         }
+    }
+
+    private static List<JsonNode> ownHeaders(JsonNode record) {
+        return record.path("headers")
+                .valueStream()
+                .filter(header -> !header.path("name").asText().matches("jofka-(key|value)-type"))
+                .toList();
     }
 
     /** Text and base64 give the bytes themselves; JSON gives what the bytes mean. */

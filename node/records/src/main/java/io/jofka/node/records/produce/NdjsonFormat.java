@@ -43,7 +43,7 @@ final class NdjsonFormat implements StreamFormat {
         }
         this.call = call;
         this.responses = context.responses();
-        this.reader = new RecordReader(context.limits());
+        this.reader = RecordReader.ofLines(context.limits());
         this.maxJsonDepth = context.limits().maxJsonDepth();
     }
 

@@ -114,6 +114,7 @@ public final class OriginalRecord {
             TopicTarget target,
             Function<RecordPart, RecordEncoder> encoders,
             Set<RecordPart> pinned) {
+        edited.lacksValue = false;
         if (!edited.namesHeaders()) {
             edited.setHeaders(record.headers());
         }

@@ -30,6 +30,9 @@ public final class PartInput {
     Form form = Form.BYTES;
     int schemaId;
 
+    /** Whether it is a member of a posted record, so that reads must return its JSON type. */
+    boolean isPosted;
+
     @Nullable
     String message;
 
@@ -43,6 +46,7 @@ public final class PartInput {
 
     void clear() {
         form = Form.BYTES;
+        isPosted = false;
         schemaId = RecordEncoder.DEFAULT_SCHEMA;
         message = null;
         pointer = null;

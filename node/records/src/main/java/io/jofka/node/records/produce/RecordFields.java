@@ -4,12 +4,14 @@ import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.records.read.TypeHeaders;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,9 @@ public final class RecordFields {
 
     long deliverAtMs;
 
+    /** Whether the request neither gives a value nor asks for a tombstone. */
+    boolean lacksValue;
+
     private @Nullable List<RecordHeader> headers;
     private int headerBytes;
 
@@ -51,6 +56,7 @@ public final class RecordFields {
         timestampMs = -1;
         delayMs = -1;
         deliverAtMs = -1;
+        lacksValue = false;
         headers = null;
         headerBytes = 0;
     }
@@ -118,6 +124,31 @@ public final class RecordFields {
         if (headers().stream().noneMatch(one -> one.name().equals(header.name()))) {
             header(header.name(), header.value());
         }
+    }
+
+    /** Adds a header if a read would otherwise return the part, which has no schema, as another JSON type than it was posted. */
+    void keepType(PartInput input, int maxJsonDepth) {
+        ByteBuffer data = data(input.part);
+        boolean isJson = input.form == PartInput.Form.JSON;
+        if (data == null || !input.isPosted || !(isJson || input.form == PartInput.Form.STRING)) {
+            return;
+        }
+        RecordHeader type = TypeHeaders.needed(input.part, data, isJson, headers(), maxJsonDepth);
+        if (type != null) {
+            header(type.name(), type.value());
+            Collections.rotate(headers(), 1);
+        }
+    }
+
+    /** Returns false after reporting that the record would delete its key without saying so. */
+    boolean requireValue(RecordLocation location, RecordErrors errors) {
+        if (lacksValue) {
+            errors.add(
+                    Fault.INVALID_RECORD,
+                    location.pointer("/value"),
+                    "The record needs value or valueBase64. To delete its key, send \"tombstone\":true.");
+        }
+        return !lacksValue;
     }
 
     void replaceHeader(String name, ByteBuffer headerValue) {

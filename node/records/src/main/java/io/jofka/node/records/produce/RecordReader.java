@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a single record object of a produce request. A string is stored as its UTF-8 text and any other JSON exactly as
- * it was sent; {@code null} and absent members are null. Invalid content is collected with its location; invalid syntax
+ * it was sent; {@code null} is null, and so is an absent key. Invalid content is collected with its location; invalid syntax
  * stops reading. Stateless apart from the limits.
  */
 public final class RecordReader {
@@ -38,19 +38,33 @@ public final class RecordReader {
     private static final int VALUE_SCHEMA_ID = 1 << 14;
     private static final int KEY_MESSAGE = 1 << 15;
     private static final int VALUE_MESSAGE = 1 << 16;
-    private static final int KEY_ERROR = 1 << 17;
-    private static final int VALUE_ERROR = 1 << 18;
+    private static final int TOMBSTONE = 1 << 17;
+    private static final int IGNORED = 1 << 18;
     static final int MAX_MESSAGE = 1_000;
 
     /** Returned instead of a number for null, or after reporting a fault. */
     private static final long ABSENT = Long.MIN_VALUE;
 
     private static final String RECORD_MEMBERS =
-            "key, keyBase64, value, valueBase64, headers, timestamp, timestampMs, partition, delayMs, deliverAt,"
-                    + " keySchemaId, keyMessage, valueSchemaId, valueMessage";
+            "key, keyBase64, value, valueBase64, tombstone, headers, timestamp, timestampMs, partition, delayMs,"
+                    + " deliverAt, keySchemaId, keyMessage, valueSchemaId, valueMessage";
+
+    /** Reads and queues add these members. Ignoring them lets their records be posted again. */
+    private static final List<String> MEMBERS_OF_READS = List.of(
+            "keyError",
+            "valueError",
+            "origin",
+            "receipt",
+            "deliveryCount",
+            "runAlone",
+            "lockedUntil",
+            "state",
+            "reason",
+            "since");
 
     private final DataLimits limits;
     private final boolean withTopics;
+    private final boolean readsDumps;
 
     RecordReader(DataLimits limits) {
         this(limits, false);
@@ -58,8 +72,18 @@ public final class RecordReader {
 
     /** @param withTopics whether each record names its topic */
     public RecordReader(DataLimits limits, boolean withTopics) {
+        this(limits, withTopics, false);
+    }
+
+    private RecordReader(DataLimits limits, boolean withTopics, boolean readsDumps) {
         this.limits = limits;
         this.withTopics = withTopics;
+        this.readsDumps = readsDumps;
+    }
+
+    /** For lines, which may be those of a dump. These have a topic and an offset, and may leave out the value of a tombstone. */
+    static RecordReader ofLines(DataLimits limits) {
+        return new RecordReader(limits, false, true);
     }
 
     /** Reads the record at the scanner's position. The result is in {@code into}, unless faults were reported. */
@@ -72,9 +96,12 @@ public final class RecordReader {
         }
         json.expect('{');
         if (json.take('}')) {
+            into.lacksValue = true;
             return;
         }
         int seen = 0;
+        int notNull = 0;
+        boolean isTombstone = false;
         do {
             json.name();
             int member = recordMember(json);
@@ -83,16 +110,42 @@ public final class RecordReader {
                 json.value();
                 continue;
             }
-            if ((seen & member) != 0) {
+            if ((seen & member) != 0 && member != IGNORED) {
                 reportDuplicateField(json, location, errors);
             }
             seen |= member;
-            member(json, body, member, into, location, errors);
+            notNull |= json.peek() == 'n' ? 0 : member;
+            if (member == TOMBSTONE) {
+                isTombstone = tombstone(json, location, errors);
+            } else {
+                member(json, body, member, into, location, errors);
+            }
         } while (json.more('}'));
+        boolean hasValue = (notNull & (VALUE | VALUE_BASE64)) != 0;
+        if (isTombstone && hasValue) {
+            errors.add(Fault.INVALID_RECORD, location.pointer("/tombstone"), "A tombstone cannot have a value.");
+        } else if (isTombstone) {
+            // with an original, a part without bytes or form would be that of the original
+            into.valueInput.form = PartInput.Form.JSON;
+        } else if ((notNull & TOMBSTONE) != 0) {
+            into.lacksValue = !hasValue;
+        } else {
+            boolean isOfDump = readsDumps && (notNull & (TOPIC | OFFSET)) == (TOPIC | OFFSET);
+            into.lacksValue = !hasValue && (seen & VALUE) == 0 && !isOfDump;
+        }
         checkExclusive(seen, KEY | KEY_BASE64, "key and keyBase64", location, errors);
         checkExclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
         checkExclusive(seen, DELAY_MS | DELIVER_AT, "delayMs and deliverAt", location, errors);
         checkExclusive(seen, TIMESTAMP | TIMESTAMP_MS, "timestamp and timestampMs", location, errors);
+    }
+
+    private static boolean tombstone(JsonScanner json, RecordLocation location, RecordErrors errors) {
+        int first = json.peek();
+        json.value();
+        if (first != 't' && first != 'f' && first != 'n') {
+            errors.add(Fault.INVALID_RECORD, location.pointer("/tombstone"), "The value must be true or false.");
+        }
+        return first == 't';
     }
 
     private void member(
@@ -109,8 +162,7 @@ public final class RecordReader {
             case VALUE_SCHEMA_ID -> into.valueInput.schemaId = schemaId(json, body, location, "/valueSchemaId", errors);
             case KEY_MESSAGE -> into.keyInput.message = message(json, location, "/keyMessage", errors);
             case VALUE_MESSAGE -> into.valueInput.message = message(json, location, "/valueMessage", errors);
-            // reads add these fields; ignoring them lets their output be produced again
-            case KEY_ERROR, VALUE_ERROR -> json.value();
+            case IGNORED -> json.value();
             case TOPIC -> {
                 String topic = topic(json, location, errors);
                 if (withTopics) {
@@ -161,7 +213,12 @@ public final class RecordReader {
         return "";
     }
 
-    private int recordMember(JsonScanner json) {
+    private static int recordMember(JsonScanner json) {
+        int member = usedMember(json);
+        return member == 0 && MEMBERS_OF_READS.stream().anyMatch(json::tokenIs) ? IGNORED : member;
+    }
+
+    private static int usedMember(JsonScanner json) {
         return switch (json.tokenLength()) {
             case 3 -> json.tokenIs("key") ? KEY : 0;
             case 5 -> json.tokenIs("value") ? VALUE : json.tokenIs("topic") ? TOPIC : 0;
@@ -172,13 +229,16 @@ public final class RecordReader {
                         ? PARTITION
                         : json.tokenIs("keyBase64")
                                 ? KEY_BASE64
-                                : json.tokenIs("timestamp") ? TIMESTAMP : json.tokenIs("deliverAt") ? DELIVER_AT : 0;
+                                : json.tokenIs("timestamp")
+                                        ? TIMESTAMP
+                                        : json.tokenIs("deliverAt")
+                                                ? DELIVER_AT
+                                                : json.tokenIs("tombstone") ? TOMBSTONE : 0;
             case 11 ->
                 json.tokenIs("valueBase64")
                         ? VALUE_BASE64
                         : json.tokenIs("timestampMs") ? TIMESTAMP_MS : json.tokenIs("keySchemaId") ? KEY_SCHEMA_ID : 0;
-            case 8 -> json.tokenIs("keyError") ? KEY_ERROR : 0;
-            case 10 -> json.tokenIs("keyMessage") ? KEY_MESSAGE : json.tokenIs("valueError") ? VALUE_ERROR : 0;
+            case 10 -> json.tokenIs("keyMessage") ? KEY_MESSAGE : 0;
             case 12 -> json.tokenIs("valueMessage") ? VALUE_MESSAGE : 0;
             case 13 -> json.tokenIs("valueSchemaId") ? VALUE_SCHEMA_ID : 0;
             default -> 0;
@@ -187,6 +247,7 @@ public final class RecordReader {
 
     static @Nullable ByteBuffer content(JsonScanner json, byte[] body, PartInput input) {
         input.form = json.peek() == '"' ? PartInput.Form.STRING : PartInput.Form.JSON;
+        input.isPosted = true;
         return anyValue(json, body);
     }
 

@@ -221,12 +221,13 @@ public final class RequestEncoding implements AutoCloseable {
             if (original != null) {
                 original.applyTo(record, target, this::encoder, pins.keySet());
             }
-            if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
-                return true;
-            }
             int before = errors.count();
-            record.key = encodeOrReport(record.key, record.keyInput, record, location, errors);
-            record.value = encodeOrReport(record.value, record.valueInput, record, location, errors);
+            if (mayBeTyped || record.keyInput.namesSchema() || record.valueInput.namesSchema()) {
+                record.key = encodeOrReport(record.key, record.keyInput, record, location, errors);
+                record.value = encodeOrReport(record.value, record.valueInput, record, location, errors);
+            }
+            record.keepType(record.valueInput, context.limits().maxJsonDepth());
+            record.keepType(record.keyInput, context.limits().maxJsonDepth());
             return errors.count() == before;
         }
 
@@ -269,6 +270,7 @@ public final class RequestEncoding implements AutoCloseable {
             if (isCharged && encoded.data().remaining() > json.remaining()) {
                 charge(encoded.data().remaining() - json.remaining());
             }
+            input.form = PartInput.Form.BYTES;
             return encoded.data();
         }
     }

@@ -28,6 +28,8 @@ public final class SingleRecord {
                             RecordLocation.DOCUMENT,
                             errors);
             errors.rejectIfAny();
+            // the record of a schedule may be a mere signal
+            record.lacksValue = false;
             BatchCollector records =
                     new BatchCollector(target, 0, (_, _) -> 0, true, 0, List.of(), encoding.of(target));
             records.add(record, RecordLocation.DOCUMENT, errors);

@@ -194,9 +194,18 @@ final class MemberWriter {
     private boolean isShownAsJson(Style style, byte[] bytes, int from, int to) {
         return switch (style) {
             case AUTO, SCHEMA -> JsonText.isObjectOrArray(bytes, from, to, maxDepth);
-            case JSON -> JsonText.isVerbatimJson(bytes, from, to, maxDepth);
+            case JSON -> JsonText.isVerbatimJson(bytes, from, to, maxDepth) && !isNull(bytes, from);
             case TEXT, BASE64 -> false;
         };
+    }
+
+    /** As JSON, the text {@code null} would look like a tombstone or a missing key. */
+    private static boolean isNull(byte[] json, int from) {
+        int at = from;
+        while (json[at] <= ' ') {
+            at++;
+        }
+        return json[at] == 'n';
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // from() adds the array offset

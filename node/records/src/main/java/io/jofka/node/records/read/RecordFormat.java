@@ -21,11 +21,11 @@ public record RecordFormat(
 
     /** Representations of bytes. */
     public enum Style {
-        /** Objects, arrays and data with a known schema as JSON, other text as a string. */
+        /** Objects, arrays and data with a known schema as JSON, other text as a string, unless {@link TypeHeaders} say otherwise. */
         AUTO,
         /** Like {@link #AUTO}, but takes all data that begins like a schema id for one, and says why it does not decode. */
         SCHEMA,
-        /** Any valid JSON value as JSON. */
+        /** Any valid JSON value but null as JSON. */
         JSON,
         TEXT,
         BASE64

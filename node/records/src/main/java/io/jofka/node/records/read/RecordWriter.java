@@ -36,6 +36,7 @@ public final class RecordWriter {
     private final MemberWriter members;
     private final RecordDecoder decoder;
     private final boolean withTopic;
+    private final int maxDepth;
     private final @Nullable AdmissionLimit memory;
     private long decodedBytes;
     private long unsentBytes;
@@ -59,6 +60,7 @@ public final class RecordWriter {
                 out, format.oneLine(), maxDepth, memory != null, format.view().longs() == JsonView.Longs.STRINGS);
         this.decoder = decoder;
         this.withTopic = withTopic;
+        this.maxDepth = maxDepth;
     }
 
     /** Decodes with the schemas that the current caller may read. Large members are deferred until {@link #send}. */
@@ -125,7 +127,7 @@ public final class RecordWriter {
         return decodedBytes;
     }
 
-    /** Writes one object. A null key is omitted; a null value is written as {@code null}. */
+    /** Writes one object. A null key is omitted. A tombstone also says so in a member, since generated clients drop {@code null}. */
     public void write(String topic, int partition, LogRecord record) {
         begin(topic, partition, record).raw('}');
     }
@@ -154,21 +156,24 @@ public final class RecordWriter {
         out.ascii("\"partition\":").number(partition);
         out.ascii(",\"offset\":").number(record.offset());
         out.ascii(",\"timestampMs\":").number(record.timestampMs());
+        List<RecordHeader> shown = record.headers();
         ByteBuffer key = record.key();
         if (key != null && !decode(topic, RecordPart.KEY, record, key)) {
-            members.key(format.key(), key);
+            members.key(TypeHeaders.style(format.key(), RecordPart.KEY, key, shown), key);
+            shown = TypeHeaders.withoutImplied(format.key(), RecordPart.KEY, key, shown, maxDepth);
         }
         ByteBuffer value = record.value();
         if (value == null) {
-            out.ascii(",\"value\":null");
+            out.ascii(",\"value\":null,\"tombstone\":true");
         } else if (!decode(topic, RecordPart.VALUE, record, value)) {
-            value(value, format.value());
+            value(value, TypeHeaders.style(format.value(), RecordPart.VALUE, value, shown));
+            shown = TypeHeaders.withoutImplied(format.value(), RecordPart.VALUE, value, shown, maxDepth);
         }
-        if (!record.headers().isEmpty()) {
+        if (!shown.isEmpty()) {
             if (format.withOrigin()) {
                 DeadLetterOrigin.of(record.headers()).ifPresent(this::origin);
             }
-            headers(record.headers());
+            headers(shown);
         }
         return out;
     }

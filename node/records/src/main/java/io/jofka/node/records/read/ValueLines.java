@@ -5,8 +5,8 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.fault.Fault;
-import io.jofka.api.json.JsonText;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -52,7 +52,7 @@ final class ValueLines implements RecordPrinter {
     public void print(int partition, LogRecord record, JsonOut out) {
         ByteBuffer value = record.value();
         if (value != null && !decode(partition, record, out)) {
-            write(value, out);
+            write(value, record.headers(), out);
         }
         out.raw('\n');
     }
@@ -72,7 +72,7 @@ final class ValueLines implements RecordPrinter {
         }
     }
 
-    private void write(ByteBuffer value, JsonOut out) {
+    private void write(ByteBuffer value, List<RecordHeader> headers, JsonOut out) {
         byte[] bytes = MemberWriter.array(value);
         int from = MemberWriter.from(value);
         int to = from + value.remaining();
@@ -80,7 +80,7 @@ final class ValueLines implements RecordPrinter {
             byte[] encoded = Base64.getEncoder().encode(Arrays.copyOfRange(bytes, from, to));
             out.raw(encoded, 0, encoded.length);
         } else if (format.value() != RecordFormat.Style.TEXT
-                && JsonText.isObjectOrArray(bytes, from, to, maxJsonDepth)) {
+                && TypeHeaders.isJson(RecordPart.VALUE, value, headers, maxJsonDepth)) {
             out.oneLine(bytes, from, to);
         } else {
             out.raw(bytes, from, to);

@@ -177,10 +177,16 @@ class NdjsonProduceTest {
     @Test
     void aLineThatBreaksARuleOfTheTopicFailsAlone() {
         server.images.topic("rules", 1, Map.of("cleanup.policy", "compact", "message.timestamp.after.max.ms", "1000"));
-        String body = "{\"key\":1}\n{\"value\":1}\n{\"key\":1,\"timestamp\":\"2200-01-01T00:00:00Z\"}\n{\"key\":2}\n";
+        String body = """
+                {"key":1,"value":1}
+                {"value":1}
+                {"key":1,"value":1,"timestamp":"2200-01-01T00:00:00Z"}
+                {"key":2,"offset":7}
+                {"topic":"dumped","partition":0,"offset":7,"key":"of a tombstone"}
+                """;
         assertThat(
                 server.post("/topics/rules/records", body, TYPE).body(),
                 stringContainsInOrder(
-                        "must have a key", "message.timestamp.after.max.ms", "\"stored\":2,\"failed\":2"));
+                        "must have a key", "message.timestamp.after.max.ms", "needs value", "\"stored\":2,\"failed\":3"));
     }
 }
