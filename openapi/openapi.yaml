@@ -3945,12 +3945,14 @@ components:
     RecordInput:
       type: object
       description: |
-        A string key or value is stored as UTF-8 text, any other JSON exactly as sent. If absent, it is null.
+        A string key or value is stored as UTF-8 text, any other JSON exactly as sent. A record needs `value`, `valueBase64`
+        or `tombstone`.
       properties:
         key: {description: A string or any other JSON}
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: "True for a record without a value, which deletes its key in a compacted topic"}
         keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
         valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}
@@ -4056,6 +4058,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON. null for a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
@@ -4622,6 +4625,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
@@ -4669,6 +4673,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
@@ -5671,6 +5676,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: "True for a record without a value, which deletes its key in a compacted topic"}
         keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
         valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}

@@ -5,7 +5,6 @@ import com.google.common.hash.Hashing;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.json.JsonText;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.Deliveries;
@@ -14,6 +13,7 @@ import io.jofka.node.queues.coordinator.ScheduledRecords;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.records.read.TypeHeaders;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -143,7 +143,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         }
     }
 
-    /** That of the record's header {@code content-type}, or else what the value looks like. */
+    /** That of the record's header {@code content-type}, or else what a read takes the value for. */
     private static String mediaType(LogRecord record, ByteBuffer value) {
         for (RecordHeader header : record.headers()) {
             ByteBuffer text = header.value();
@@ -155,11 +155,11 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
                 }
             }
         }
-        byte[] bytes = new byte[value.remaining()];
-        value.get(value.position(), bytes);
-        if (JsonText.isJson(bytes, 0, bytes.length, MAX_DEPTH)) {
+        if (TypeHeaders.isJson(RecordPart.VALUE, value, record.headers(), MAX_DEPTH)) {
             return MediaTypes.JSON;
         }
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
         return Utf8.isValid(bytes, 0, bytes.length) ? "text/plain; charset=utf-8" : "application/octet-stream";
     }
 }

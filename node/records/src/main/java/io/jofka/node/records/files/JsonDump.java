@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.Utf8;
+import io.jofka.node.records.read.TypeHeaders;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -37,6 +40,7 @@ final class JsonDump implements FileRecords {
             "valueSchemaId",
             "valueMessage",
             "valueError",
+            "tombstone",
             "headers",
             "partition",
             "timestamp",
@@ -121,13 +125,35 @@ final class JsonDump implements FileRecords {
         boolean isOfKcat = members.containsKey("payload") && members.containsKey("offset");
         requireKnown(members, isOfKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES, VALUES);
         byte[] topic = members.get("topic");
+        FileRecord.Part value = part(members, isOfKcat ? "payload" : "value");
+        InvalidFile.throwIf(
+                value.bytes() != null && members.getOrDefault("tombstone", new byte[1])[0] == 't',
+                "A tombstone cannot have a value.");
         return new FileRecord(
                 part(members, "key"),
-                part(members, isOfKcat ? "payload" : "value"),
-                headers(members.get("headers")),
+                value,
+                isOfKcat ? headers(members.get("headers")) : headersWithTypes(members),
                 (int) number(members, "partition", Integer.MAX_VALUE),
                 timeMs(members, isOfKcat ? "ts" : "timestampMs"),
                 !members.containsKey("offset") ? null : topic == null ? "" : RawJson.string(topic));
+    }
+
+    /** Adds the headers that a read leaves out. {@link JsonPrinter} prints all headers, no scalar, and no tree as a string. */
+    private static List<RecordHeader> headersWithTypes(Map<String, byte[]> members) {
+        List<RecordHeader> headers = new ArrayList<>(headers(members.get("headers")));
+        for (RecordPart part : List.of(RecordPart.VALUE, RecordPart.KEY)) {
+            byte[] json = members.get(part.text());
+            byte[] data = RawJson.text(json);
+            if (json != null && data != null && RawJson.isNull(members.get(part.text() + "SchemaId"))) {
+                RecordHeader type = (json[0] == '"' ? JsonPrinter.isTree(data) : json[0] != '{' && json[0] != '[')
+                        ? TypeHeaders.needed(part, ByteBuffer.wrap(data), json[0] != '"', headers, RawJson.MAX_DEPTH)
+                        : null;
+                if (type != null) {
+                    headers.addFirst(type);
+                }
+            }
+        }
+        return headers;
     }
 
     private static FileRecord.Part part(Map<String, byte[]> members, String name) {

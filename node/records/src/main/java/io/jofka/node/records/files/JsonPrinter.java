@@ -56,7 +56,7 @@ record JsonPrinter(RecordContents contents) implements RecordPrinter {
     }
 
     /** Whether the bytes can be included as stored. Surrounding spaces and line breaks would be lost. */
-    private static boolean isTree(byte[] bytes) {
+    static boolean isTree(byte[] bytes) {
         return bytes.length > 1
                 && (bytes[0] == '{' || bytes[0] == '[')
                 && bytes[bytes.length - 1] > ' '

@@ -77,6 +77,9 @@ public final class BatchCollector {
         if (partition < 0 || !addDueTime(record, location, errors)) {
             return;
         }
+        if (!record.requireValue(location, errors)) {
+            return;
+        }
         long time = record.timestampMs < 0 ? nowMs : record.timestampMs;
         PartitionBatchBuilder into = batchesOf(partition);
         if (separatesBatches && into.isFullFor(record)) {

@@ -289,11 +289,18 @@ class LoadFileTest {
     @ValueSource(
             strings = {
                 "{\"topic\":\"a\",\"partition\":0,\"offset\":4,\"tstype\":\"create\",\"ts\":5,\"broker\":1,\"headers\":[\"h\",\"1\"],\"key\":\"k\",\"payload\":\"12.50\"}",
-                " { \"key\":\"k\",\"value\" : 12.50 ,\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n{\"cursor\":\"c\",\"atEnd\":true}",
+                " { \"key\":\"k\",\"value\" : \"12.50\" ,\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n{\"cursor\":\"c\",\"atEnd\":true}",
                 "{\"records\":[{\"key\":\"k\",\"value\":\"12.50\",\"timestamp\":\"2026-01-01T00:00:00Z\",\"headers\":{\"h\":\"1\"}}],\"cursor\":\"c\",\"atEnd\":true}"
             })
     void dumpsGiveTheirRecords(String text) {
         assertThat(read(utf8(text), "format=json"), contains("k=[h=1]12.50"));
+    }
+
+    @Test
+    void theLinesOfAReadKeepTheirTypes() {
+        assertThat(
+                read(utf8("{\"key\":\"[7]\",\"value\" : 12.50 }"), "format=json"),
+                contains("[7]=[jofka-key-type=string][jofka-value-type=json]12.50"));
     }
 
     @ParameterizedTest
