@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.json.Utf8;
+import io.jofka.node.records.read.TypeHeaders;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -136,7 +139,7 @@ final class JsonDump implements FileRecords {
         FileRecord record = new FileRecord(
                 part(members, "key", isSaved),
                 part(members, isOfKcat ? "payload" : "value", isSaved),
-                headers(members.get("headers")),
+                isOfKcat ? headers(members.get("headers")) : headersWithTypes(members),
                 (int) number(members, "partition", Integer.MAX_VALUE),
                 timeMs(members, isOfKcat ? "ts" : "timestampMs"),
                 isSaved
@@ -149,6 +152,24 @@ final class JsonDump implements FileRecords {
                 !isSaved && !isTombstone && !members.containsKey("value") && record.value().bytes() == null,
                 "The record has no 'value'. To delete its key, give null or \"tombstone\":true.");
         return record;
+    }
+
+    /** Adds the headers that a read leaves out. {@link JsonPrinter} prints all headers, no scalar, and no tree as a string. */
+    private static List<RecordHeader> headersWithTypes(Map<String, byte[]> members) {
+        List<RecordHeader> headers = new ArrayList<>(headers(members.get("headers")));
+        for (RecordPart part : List.of(RecordPart.VALUE, RecordPart.KEY)) {
+            byte[] json = members.get(part.text());
+            byte[] data = RawJson.text(json);
+            if (json != null && data != null && RawJson.isNull(members.get(part.text() + "SchemaId"))) {
+                RecordHeader type = (json[0] == '"' ? JsonPrinter.isTree(data) : json[0] != '{' && json[0] != '[')
+                        ? TypeHeaders.needed(part, ByteBuffer.wrap(data), json[0] != '"', headers, RawJson.MAX_DEPTH)
+                        : null;
+                if (type != null) {
+                    headers.addFirst(type);
+                }
+            }
+        }
+        return headers;
     }
 
     /** A record that was not saved from a topic has no bytes to keep, so the schema of this topic encodes it. */
@@ -166,7 +187,8 @@ final class JsonDump implements FileRecords {
         if (isSaved || guid != null || json == null || bytes == null) {
             return FileRecord.Part.stored(bytes, guid);
         }
-        return name.equals("key") ? new FileRecord.Part(bytes, FileRecord.Kind.PLAIN) : FileRecord.Part.ofText(bytes);
+        return new FileRecord.Part(
+                bytes, name.equals("value") && json[0] == '"' ? FileRecord.Kind.TEXT : FileRecord.Kind.PLAIN);
     }
 
     private static void requireKnown(
