@@ -28,7 +28,6 @@ final class RecordCompletion {
     private final ChunkedProduce produce;
     private final DumpPartitions partitions;
     private final DumpSchemas schemas;
-    private final Notes notes;
     private final byte @Nullable [] key;
     private final List<RecordHeader> headers;
     private final int partition;
@@ -46,7 +45,6 @@ final class RecordCompletion {
     RecordCompletion(DataContext context, ChunkedProduce produce, Parameters params, Notes notes) {
         this.limits = context.limits();
         this.produce = produce;
-        this.notes = notes;
         partitions = new DumpPartitions(produce.target(), params.flag("repartition").orElse(null), notes);
         schemas = new DumpSchemas(
                 context.schemas(), produce.target().topic().name(), !params.flag("encode").orElse(true));
@@ -176,11 +174,6 @@ final class RecordCompletion {
                     keyBytes == null || namesSchema(keyBytes, RecordPart.KEY)
                             ? FileRecord.Kind.STORED
                             : FileRecord.Kind.TEXT);
-        }
-        if (produce.hasExpired(record.timestampMs())) {
-            notes.add("Some records are older than the retention.ms of "
-                    + produce.target().topic().name()
-                    + ", which may delete them within minutes; raise it, or set it to -1.");
         }
         RecordFields fields = new RecordFields();
         fields.clear();

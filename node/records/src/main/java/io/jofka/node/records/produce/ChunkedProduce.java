@@ -90,13 +90,6 @@ public final class ChunkedProduce {
         return call.encoding().olderSchema();
     }
 
-    /** Whether retention may delete a record with this timestamp at once. */
-    public boolean hasExpired(long timestampMs) {
-        return timestampMs >= 0
-                && !settings.logAppendTime()
-                && node.context().clock().wallMs() - timestampMs > target().retentionMs();
-    }
-
     /** Encodes a record, or throws the problem for which the topic would reject it. */
     public void prepare(RecordFields record) {
         RecordErrors errors = new RecordErrors();

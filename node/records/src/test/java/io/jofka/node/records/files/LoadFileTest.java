@@ -23,13 +23,11 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -313,25 +311,6 @@ class LoadFileTest {
     @ValueSource(strings = {"[1]", "{\"headers\":[1]}", "{\"value\":", "{\"partition\":1}"})
     void whatIsNoRecordOfTheTopicIsRejected(String line) {
         assertThat(rejection(utf8(line), "format=json"), startsWith("Line 1: "));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "8, 604800000, delete, 1",
-        "8, 604800000, 'compact,delete', 1",
-        "6, 604800000, delete, 0",
-        "8, -1, delete, 0",
-        "8, 604800000, compact, 0"
-    })
-    void aNoteSaysWhereRetentionWillDeleteRecords(int days, String retention, String policy, int expected) {
-        FileTopic topic = new FileTopic(SERVER, Map.of("retention.ms", retention, "cleanup.policy", policy));
-        long timeMs = SERVER.clock.wallMs() - Duration.ofDays(days).toMillis();
-
-        assertThat(
-                topic.load(utf8("{\"key\":\"k\",\"timestampMs\":" + timeMs + "}"), "format=json")
-                        .get("notes")
-                        .size(),
-                is(expected));
     }
 
     @Test
