@@ -190,11 +190,11 @@ class FileRoundTripIT {
         TypedTopic source = source(type, seed, false);
         List<String> stored = records(source, "base64");
         assertThat(stored, hasSize(RECORDS));
-        // a page of a read loads too
         for (String save : Stream.concat(SAVES.stream(), Stream.of("?from=earliest&maxRecords=1000")).toList()) {
             TypedTopic target = topic(node);
             String context = "-Dseed=" + seed + " " + save;
-            Rest.Answer loaded = copy(source, save, target, "");
+            // a page of a read does not say how many partitions its topic has
+            Rest.Answer loaded = copy(source, save, target, SAVES.contains(save) ? "" : "?repartition=false");
             assertThat(context + " " + loaded.text(), loaded.status(), is(200));
             assertThat(context, records(target, "base64"), is(stored));
         }

@@ -118,6 +118,17 @@ class FilesIT {
     }
 
     @Test
+    void aRowOfNullsIsNotTakenForAGap() {
+        TypedTopic topic = TypedTopic.create(node.api(), "nulls", 1, "");
+        topic.register(
+                "-value",
+                "{'type':'record','name':'R','fields':[{'name':'a','type':['int','null'],'default':10},{'name':'b','type':['null','string']}]}");
+        assertThat(load(node.api(), "nulls", "a,b\n1,x\n,\n").text(), containsString("Line 3: The row is empty"));
+        topic.post("/records/file?format=csv&acceptDoubtful=true", "a,b\n1,''\n,\n\n").orFail();
+        assertThat(topic.column("value"), contains("{'a':1,'b':''}", "{'a':null,'b':null}"));
+    }
+
+    @Test
     void theColumnOfANestedMemberIsRejected() {
         TypedTopic topic = TypedTopic.create(node.api(), "nested", 1, "");
         topic.register(

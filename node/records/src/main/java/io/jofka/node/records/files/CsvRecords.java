@@ -53,6 +53,9 @@ final class CsvRecords implements FileRecords {
                 "drop=_value");
         fields = mapping.without(found.names())
                 .fields(names, found.hasValue() ? Columns.NONE : reader.columns(), notes);
+        if (table.delimiter() == ',' && names.size() > 1 && fields.stream().allMatch(this::isOptional)) {
+            table.keepEmptyRows();
+        }
         if (keyField != null && !(keyField.equals(PropertyColumns.KEY) && found.names().contains(keyField))) {
             List<String> similar =
                     names.stream().filter(keyField::equalsIgnoreCase).toList();
@@ -61,6 +64,10 @@ final class CsvRecords implements FileRecords {
                     : ColumnMapping.require(names, similar.size() == 1 ? similar.getFirst() : keyField, " for the key");
         }
         return found;
+    }
+
+    private boolean isOptional(@Nullable String field) {
+        return field != null && reader.columns().optional().contains(field);
     }
 
     @Override
@@ -102,6 +109,8 @@ final class CsvRecords implements FileRecords {
                 .limit(1)
                 .anyMatch(i -> !row.isMarkedAsText(i) && CsvCells.looksLikeTotals(cells.get(i)))) {
             notes.doubt("The row begins with a word such as Total. Remove it if it only adds up the others.");
+        } else if (IntStream.range(0, cells.size()).allMatch(row::isNull)) {
+            notes.doubt("The row is empty, and all its fields can be null. Remove it if it is no record.");
         }
         out.length(0);
         out.raw('{');
@@ -122,14 +131,13 @@ final class CsvRecords implements FileRecords {
         if (cell == null) {
             return null;
         }
-        Columns schema = reader.columns();
-        Columns.Type type = schema.types().get(field);
+        Columns.Type type = reader.columns().types().get(field);
         if (type == Columns.Type.OTHER) {
             row.doubtIfRounded(column, notes);
         }
         String read = reader.read(field, cell, table.delimiter() == ',');
         boolean isEmpty = type == null || type == Columns.Type.OTHER ? row.isNull(column) : read.isEmpty();
-        return isEmpty && (type == null || schema.optional().contains(field)) ? null : read;
+        return isEmpty && (type == null || isOptional(field)) ? null : read;
     }
 
     private @Nullable String text(CsvTable.Row row, int column) {

@@ -69,6 +69,7 @@ final class CsvTable {
     private List<String> header = List.of();
     private final BitSet quoted = new BitSet();
     private boolean quotesAllText;
+    private boolean keepsEmptyRows;
     private long line;
 
     CsvTable(FileText in, FileOptions.Table options, Notes notes) {
@@ -144,6 +145,11 @@ final class CsvTable {
         return CharMatcher.whitespace().trimFrom(cell);
     }
 
+    /** From now on, a row with as many empty cells as there are columns is not skipped. */
+    void keepEmptyRows() {
+        keepsEmptyRows = true;
+    }
+
     /** Null at the end. */
     @Nullable
     Row nextRow() throws IOException {
@@ -178,7 +184,7 @@ final class CsvTable {
                 String last = row.getFields().getLast();
                 InvalidFile.throwIf(last.endsWith("\n" + END), "A quote is not closed." + QUOTES_ARE_TEXT, NO_QUOTES);
                 if (line >= layout.headerLine()
-                        && (CsvLayout.extent(row) > 0 || (!names.isEmpty() && !quotesAllText && !quoted.isEmpty()))
+                        && !isBlank(row)
                         && !(row.getFieldCount() == 1
                                 && (last.equals(END) || (isFenced && last.equals(CsvLayout.FENCE))))) {
                     return cells(row);
@@ -195,6 +201,13 @@ final class CsvTable {
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
+    }
+
+    /** Below the header, empty text in quotes is a value. */
+    private boolean isBlank(CsvRecord row) {
+        return CsvLayout.extent(row) == 0
+                && (names.isEmpty() || quotesAllText || quoted.isEmpty())
+                && !(keepsEmptyRows && row.getFieldCount() == names.size());
     }
 
     private List<String> cells(CsvRecord row) {

@@ -25,16 +25,12 @@ final class FileTopic {
     private final DataServer server;
 
     FileTopic(DataServer server) {
-        this(server, Map.of());
+        this(server, 1);
     }
 
-    FileTopic(DataServer server, Map<String, String> configs) {
-        this(server, 1, configs);
-    }
-
-    FileTopic(DataServer server, int partitions, Map<String, String> configs) {
+    FileTopic(DataServer server, int partitions) {
         this.server = server;
-        server.images.topic(name, partitions, configs);
+        server.images.topic(name, partitions, Map.of());
     }
 
     static byte[] utf8(String text) {

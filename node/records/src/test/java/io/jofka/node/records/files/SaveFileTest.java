@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.records.DataServer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -135,7 +134,7 @@ class SaveFileTest {
     }
 
     private static List<String> partitionsOfKeys(int partitions, String file, String query) {
-        FileTopic copy = new FileTopic(SERVER, partitions, Map.of());
+        FileTopic copy = new FileTopic(SERVER, partitions);
         copy.load(utf8(file), query);
         return copy.save("columns=_key,_partition").body().lines().sorted().toList();
     }
@@ -144,7 +143,7 @@ class SaveFileTest {
     @ValueSource(strings = {"", "raw=true", "type=json"})
     void recordsKeepTheirPartitionsOnlyIfTheirNumberIsTheSame(String save) {
         String keys = IntStream.range(0, 9).mapToObj(n -> "k" + n + ":v\n").collect(Collectors.joining());
-        FileTopic source = new FileTopic(SERVER, 3, Map.of());
+        FileTopic source = new FileTopic(SERVER, 3);
         source.load(utf8(keys), "keySeparator=:&partition=2");
         // the topic of another cluster is unknown here
         String file = source.save(save).body().replace(source.name, "elsewhere");

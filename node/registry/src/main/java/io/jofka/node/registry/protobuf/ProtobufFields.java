@@ -31,7 +31,7 @@ final class ProtobufFields {
         return new Columns(
                 Stream.of(message.fields).collect(Collectors.toMap(field -> field.name, ProtobufFields::columnType)),
                 Stream.of(message.fields)
-                        .filter(field -> !field.required)
+                        .filter(field -> field.presence && !field.required)
                         .map(field -> field.name)
                         .collect(Collectors.toSet()),
                 false);
