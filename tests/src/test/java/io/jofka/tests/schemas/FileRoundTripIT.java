@@ -46,12 +46,44 @@ class FileRoundTripIT {
             "/file?type=json&raw=true",
             "/file?columns=_timestamp,_partition,_key,s,n,_value,_headers,_partitionCount,_keySchema,_valueSchema");
 
-    private static final String MEMBERS = "/file?columns=_timestamp,_partition,_partitionCount,_key,_headers,id,s,n,list";
+    private static final String MEMBERS =
+            "/file?columns=_timestamp,_partition,_partitionCount,_key,_headers,id,s,n,list";
 
     private static final List<String> TEXTS = List.of(
-            "", "", " ", "a", "null", "true", "17", "007", "-5", "1.250", "4.01234E+12", "Total", "[1]", "{}", "{\"_key\":1}",
-            "\"", ",", ";", "\t", "\n", "\r\n", "\\", "'", "=1+1", "@", "//", "base64:", "AA==", "\0", "\u007f", "\ufeff", "ö",
-            "\ud83d\ude00", "9007199254740993");
+            "",
+            "",
+            " ",
+            "a",
+            "null",
+            "true",
+            "17",
+            "007",
+            "-5",
+            "1.250",
+            "4.01234E+12",
+            "Total",
+            "[1]",
+            "{}",
+            "{\"_key\":1}",
+            "\"",
+            ",",
+            ";",
+            "\t",
+            "\n",
+            "\r\n",
+            "\\",
+            "'",
+            "=1+1",
+            "@",
+            "//",
+            "base64:",
+            "AA==",
+            "\0",
+            "\u007f",
+            "\ufeff",
+            "ö",
+            "\ud83d\ude00",
+            "9007199254740993");
 
     private static final List<Long> LONGS =
             List.of(0L, -1L, 10L, 9_007_199_254_740_993L, Long.MAX_VALUE, Long.MIN_VALUE);
@@ -111,7 +143,9 @@ class FileRoundTripIT {
     }
 
     private static String text(Random random) {
-        return Stream.generate(() -> any(random, TEXTS)).limit(random.nextBoolean() ? 1 : 3).collect(Collectors.joining());
+        return Stream.generate(() -> any(random, TEXTS))
+                .limit(random.nextBoolean() ? 1 : 3)
+                .collect(Collectors.joining());
     }
 
     /** Null, text or binary data that does not begin like a schema id. */
@@ -161,12 +195,17 @@ class FileRoundTripIT {
                 putBytes(random, headers.addObject().put("name", "h" + text(random)), "value");
             }
         }
-        node.api().post("/topics/" + topic.name() + "/records?encode=true", body.toString()).orFail();
+        node.api()
+                .post("/topics/" + topic.name() + "/records?encode=true", body.toString())
+                .orFail();
         return topic;
     }
 
     private static Rest.Answer copy(TypedTopic source, String save, TypedTopic target, String query) {
-        byte[] file = source.api().get("/topics/" + source.name() + "/records" + save).orFail().body();
+        byte[] file = source.api()
+                .get("/topics/" + source.name() + "/records" + save)
+                .orFail()
+                .body();
         return target.api()
                 .post(
                         "/topics/" + target.name() + "/records/file" + query,
@@ -178,7 +217,8 @@ class FileRoundTripIT {
     private static List<String> records(TypedTopic topic, String format, String... ignored) {
         return topic.read("&maxRecords=1000&format=" + format)
                 .valueStream()
-                .map(record -> ((ObjectNode) record).<ObjectNode>without("topic").<JsonNode>without(List.of(ignored)))
+                .map(record ->
+                        ((ObjectNode) record).<ObjectNode>without("topic").<JsonNode>without(List.of(ignored)))
                 .map(JsonNode::toString)
                 .sorted()
                 .toList();
@@ -190,7 +230,8 @@ class FileRoundTripIT {
         TypedTopic source = source(type, seed, false);
         List<String> stored = records(source, "base64");
         assertThat(stored, hasSize(RECORDS));
-        for (String save : Stream.concat(SAVES.stream(), Stream.of("?from=earliest&maxRecords=1000")).toList()) {
+        for (String save : Stream.concat(SAVES.stream(), Stream.of("?from=earliest&maxRecords=1000"))
+                .toList()) {
             TypedTopic target = topic(node);
             String context = "-Dseed=" + seed + " " + save;
             // a page of a read does not say how many partitions its topic has
@@ -234,7 +275,8 @@ class FileRoundTripIT {
         String header = TypedTopic.base64(TypedTopic.framed(id, ""));
         source.produce(
                         "{'partition':0,'value':{'n':3,'cents':45000},'valueSchemaId':" + id + "}",
-                        "{'partition':0,'valueBase64':'AgQ=','headers':[{'name':'__value_schema_id','valueBase64':'" + header + "'}]}")
+                        "{'partition':0,'valueBase64':'AgQ=','headers':[{'name':'__value_schema_id','valueBase64':'"
+                                + header + "'}]}")
                 .orFail();
         TypedTopic target = topic(other);
         for (String save : SAVES) {

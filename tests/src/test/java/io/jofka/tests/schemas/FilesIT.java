@@ -124,7 +124,8 @@ class FilesIT {
                 "-value",
                 "{'type':'record','name':'R','fields':[{'name':'a','type':['int','null'],'default':10},{'name':'b','type':['null','string']}]}");
         assertThat(load(node.api(), "nulls", "a,b\n1,x\n,\n").text(), containsString("Line 3: The row is empty"));
-        topic.post("/records/file?format=csv&acceptDoubtful=true", "a,b\n1,''\n,\n\n").orFail();
+        topic.post("/records/file?format=csv&acceptDoubtful=true", "a,b\n1,''\n,\n\n")
+                .orFail();
         assertThat(topic.column("value"), contains("{'a':1,'b':''}", "{'a':null,'b':null}"));
     }
 

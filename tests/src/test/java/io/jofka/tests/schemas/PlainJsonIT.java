@@ -298,7 +298,9 @@ class PlainJsonIT {
         new EmbeddedCli(node.rest(), folder)
                 .run("produce columns --rename N=n --drop extra --null NULL DIR/rows.csv")
                 .ok();
-        assertThat(topic.column("value"), contains("{'n':1,'s':null,'d':'x'}", "{'n':2,'s':null,'d':''}", "{'n':3,'s':'','d':''}"));
+        assertThat(
+                topic.column("value"),
+                contains("{'n':1,'s':null,'d':'x'}", "{'n':2,'s':null,'d':''}", "{'n':3,'s':'','d':''}"));
     }
 
     @ParameterizedTest

@@ -66,8 +66,7 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean isCe
                 .filter(delimiter -> {
                     List<String> names = List.of(first.replace("\"", "").split(delimiter.toString(), -1));
                     return CsvDump.isHeader(names)
-                            || (names.stream().anyMatch(PropertyColumns::isProperty)
-                                    && !first.matches(".*[{\\[].*"));
+                            || (names.stream().anyMatch(PropertyColumns::isProperty) && !first.matches(".*[{\\[].*"));
                 })
                 .findFirst();
     }
@@ -79,7 +78,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isPadded, boolean isCe
         Integer headerLine = given.headerLine();
         long first = headerLine != null ? headerLine : declared.lookingAt() || sample.startsWith(FENCE) ? 2 : 1;
         Character delimiter = given.delimiter();
-        Optional<Character> saved = savedDelimiter(sample).filter(found -> delimiter == null || delimiter.equals(found));
+        Optional<Character> saved =
+                savedDelimiter(sample).filter(found -> delimiter == null || delimiter.equals(found));
         if (saved.isPresent() && first == 1) {
             return new CsvLayout(saved.get(), 1, false, true);
         }

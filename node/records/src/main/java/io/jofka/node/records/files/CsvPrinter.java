@@ -115,7 +115,12 @@ final class CsvPrinter implements RecordPrinter {
         }
     }
 
-    private String property(String name, int partition, LogRecord record, Optional<RecordContents.Content> key, Optional<RecordContents.Content> value) {
+    private String property(
+            String name,
+            int partition,
+            LogRecord record,
+            Optional<RecordContents.Content> key,
+            Optional<RecordContents.Content> value) {
         return switch (name) {
             case "_timestamp" -> escape(CsvDump.time(record), false);
             case "_partition" -> Integer.toString(partition);

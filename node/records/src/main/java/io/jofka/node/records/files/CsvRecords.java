@@ -48,15 +48,17 @@ final class CsvRecords implements FileRecords {
             return found;
         }
         InvalidFile.throwIf(
-                found.hasValue() && !(mapping.renames().isEmpty() && mapping.nulls().isEmpty()),
+                found.hasValue()
+                        && !(mapping.renames().isEmpty() && mapping.nulls().isEmpty()),
                 "The column _value has the whole values, so other columns cannot change them.",
                 "drop=_value");
-        fields = mapping.without(found.names())
-                .fields(names, found.hasValue() ? Columns.NONE : reader.columns(), notes);
+        fields =
+                mapping.without(found.names()).fields(names, found.hasValue() ? Columns.NONE : reader.columns(), notes);
         if (table.delimiter() == ',' && names.size() > 1 && fields.stream().allMatch(this::isOptional)) {
             table.keepEmptyRows();
         }
-        if (keyField != null && !(keyField.equals(PropertyColumns.KEY) && found.names().contains(keyField))) {
+        if (keyField != null
+                && !(keyField.equals(PropertyColumns.KEY) && found.names().contains(keyField))) {
             List<String> similar =
                     names.stream().filter(keyField::equalsIgnoreCase).toList();
             keyColumn = !names.contains(keyField) && fields.contains(keyField)

@@ -217,7 +217,8 @@ final class CsvTable {
                     ? bytes
                     : new String(FileText.requireUtf8(bytes.getBytes(ISO_8859_1)), UTF_8);
             if (layout.delimiter() == '\t' && cell.contains("\n") && cell.contains("\t")) {
-                notes.doubt("A cell in quotes has line breaks and tabs, like several rows." + QUOTES_ARE_TEXT, NO_QUOTES);
+                notes.doubt(
+                        "A cell in quotes has line breaks and tabs, like several rows." + QUOTES_ARE_TEXT, NO_QUOTES);
             }
             // joined files have byte order marks in the middle
             cell = cells.isEmpty() && !quoted.get(0) ? cell.replace("\ufeff", "") : cell;

@@ -86,7 +86,8 @@ final class DumpSchemas {
                 || bytes == null
                 || savedId < 0
                 || (keepsBytes && !isDecoded)
-                || guid.equals(guids.computeIfAbsent(savedId, _ -> schemas.guid(savedId).orElse(null)))) {
+                || guid.equals(guids.computeIfAbsent(
+                        savedId, _ -> schemas.guid(savedId).orElse(null)))) {
             return saved;
         }
         int id = ids.computeIfAbsent(

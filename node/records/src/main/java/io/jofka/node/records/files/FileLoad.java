@@ -131,7 +131,8 @@ final class FileLoad {
             count = 0;
             file.leaveAll();
         } else if (all.endsEarly() && count < maxRecords) {
-            notes.doubt("The dump ends before the end of its topic. Add the pages that follow its cursor, or save the topic as a file.");
+            notes.doubt(
+                    "The dump ends before the end of its topic. Add the pages that follow its cursor, or save the topic as a file.");
         }
         columns = all.columns();
         produce.olderSchema()
@@ -168,7 +169,10 @@ final class FileLoad {
             case ROW ->
                 path.length > 2 && !cells.columns().types().containsKey(path[2])
                         ? problem.advise("Leave the column out, or give it another name.", "drop", "rename")
-                        : path.length == 3 ? withAdviceOnNull(problem, RawJson.members(bytes).get(path[2])) : problem;
+                        : path.length == 3
+                                ? withAdviceOnNull(
+                                        problem, RawJson.members(bytes).get(path[2]))
+                                : problem;
             case PLAIN ->
                 path.length == 2 && bytes.length > 0 && bytes[0] == '[' && format().equals("lines")
                         ? problem.advise("Each element of the array can be a record.", "format=values")

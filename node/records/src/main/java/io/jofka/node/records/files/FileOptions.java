@@ -54,9 +54,8 @@ record FileOptions(
     /** Throws a problem for parameters that are invalid or would have no effect. */
     static FileOptions of(Parameters params, String mediaType) {
         String given = params.choice("format", "auto", "auto", "lines", "csv", "tsv", "values", "json", "whole");
-        FileFormat format = given.equals("auto")
-                ? implied(params, mediaType)
-                : FileFormat.valueOf(given.toUpperCase(Locale.ROOT));
+        FileFormat format =
+                given.equals("auto") ? implied(params, mediaType) : FileFormat.valueOf(given.toUpperCase(Locale.ROOT));
         rejectIf(params, "maxRecords", !params.flag("dryRun").orElse(false), "is only for a dry run", "dryRun=true");
         if (format != null) {
             check(params, format);

@@ -108,7 +108,10 @@ final class FileText extends InputStream {
     void requireText(boolean allowsBytes) {
         String start = sample();
         BINARY.forEach((mark, advice) -> InvalidFile.throwIf(start.startsWith(mark), "It is " + advice, AS_WHOLE));
-        InvalidFile.throwIf(start.startsWith("ustar\0", TAR_MARK) || start.startsWith("ustar  \0", TAR_MARK), "It is a tar archive: " + UNPACK, AS_WHOLE);
+        InvalidFile.throwIf(
+                start.startsWith("ustar\0", TAR_MARK) || start.startsWith("ustar  \0", TAR_MARK),
+                "It is a tar archive: " + UNPACK,
+                AS_WHOLE);
         if (start.matches("(?s)([^\0]\0){2}.*|(\0[^\0]){2}.*")) {
             throw new InvalidFile(
                     "It is UTF-16 without a byte order mark, so its encoding must be named.",
@@ -118,7 +121,10 @@ final class FileText extends InputStream {
                 .filter(c -> c < ' ' && "\t\n\r\f\33".indexOf(c) < 0)
                 .count();
         InvalidFile.throwIf(
-                !allowsBytes && controls > 1 && controls * 50 > start.length() && !Utf8.isValid(buffer, 0, end < buffer.length ? end : Utf8.wholeCharacters(buffer, 0, end)),
+                !allowsBytes
+                        && controls > 1
+                        && controls * 50 > start.length()
+                        && !Utf8.isValid(buffer, 0, end < buffer.length ? end : Utf8.wholeCharacters(buffer, 0, end)),
                 "It is binary: cut it at line feeds, or " + WHOLE,
                 "format=lines",
                 AS_WHOLE);

@@ -33,7 +33,8 @@ record FormatGuess(Parameters params, String mediaType) {
 
     private FileFormat guess(String sample) {
         String name = params.text("name", 1_000).orElse("").toLowerCase(Locale.ROOT);
-        if (name.matches(".*\\.[ct]sv(\\.gz)?") || CsvLayout.savedDelimiter(sample).isPresent()) {
+        if (name.matches(".*\\.[ct]sv(\\.gz)?")
+                || CsvLayout.savedDelimiter(sample).isPresent()) {
             return FileFormat.CSV;
         }
         JsonStart start = JsonStart.of(sample);

@@ -69,7 +69,8 @@ final class JsonDump implements FileRecords {
     /** Whether an object with these members is a record that was read from a topic. */
     static boolean isSavedRecord(Set<String> names) {
         return names.containsAll(List.of("partition", "offset"))
-                && Stream.of("timestampMs", "ts", "value", "valueBase64", "payload").anyMatch(names::contains)
+                && Stream.of("timestampMs", "ts", "value", "valueBase64", "payload")
+                        .anyMatch(names::contains)
                 && (MEMBERS.containsAll(names) || OF_KCAT.containsAll(names));
     }
 
@@ -149,7 +150,10 @@ final class JsonDump implements FileRecords {
         InvalidFile.throwIf(isTombstone && record.value().bytes() != null, "A tombstone cannot have a value.");
         // a saved tombstone may lack the member
         InvalidFile.throwIf(
-                !isSaved && !isTombstone && !members.containsKey("value") && record.value().bytes() == null,
+                !isSaved
+                        && !isTombstone
+                        && !members.containsKey("value")
+                        && record.value().bytes() == null,
                 "The record has no 'value'. To delete its key, give null or \"tombstone\":true.");
         return record;
     }

@@ -71,7 +71,9 @@ final class JsonSplitter {
         in.endRecord();
         JsonToken first = nextToken();
         while (first == JsonToken.END_ARRAY
-                || (splitsArrays && first == JsonToken.START_ARRAY && parser.getParsingContext().getNestingDepth() == 1)) {
+                || (splitsArrays
+                        && first == JsonToken.START_ARRAY
+                        && parser.getParsingContext().getNestingDepth() == 1)) {
             hasArray = true;
             followsArray |= first == JsonToken.END_ARRAY;
             first = nextToken();

@@ -22,7 +22,15 @@ final class PropertyColumns {
 
     /** With these, a file gives its records back. */
     static final List<String> DEFAULT = List.of(
-            "_timestamp", "_partition", "_offset", KEY, VALUE, "_headers", "_partitionCount", "_keySchema", "_valueSchema");
+            "_timestamp",
+            "_partition",
+            "_offset",
+            KEY,
+            VALUE,
+            "_headers",
+            "_partitionCount",
+            "_keySchema",
+            "_valueSchema");
 
     /** Begins a key or value that is no text, or that begins like this itself. */
     static final String BASE64 = "base64:";
@@ -38,7 +46,9 @@ final class PropertyColumns {
     PropertyColumns(List<String> names, ColumnMapping mapping, Columns schema) {
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            if (isProperty(name) && !mapping.dropped().contains(name) && !mapping.renames().containsKey(name)) {
+            if (isProperty(name)
+                    && !mapping.dropped().contains(name)
+                    && !mapping.renames().containsKey(name)) {
                 indexes.put(name, i);
             }
         }
@@ -77,7 +87,9 @@ final class PropertyColumns {
                     CsvDump.number("_partition", text(row, "_partition"), -1),
                     CsvDump.timeMs(text(row, "_timestamp")),
                     CsvDump.number(
-                            "_partitionCount", isSavedKey ? text(row, "_partitionCount") : "", FileRecord.UNKNOWN_COUNT));
+                            "_partitionCount",
+                            isSavedKey ? text(row, "_partitionCount") : "",
+                            FileRecord.UNKNOWN_COUNT));
         } catch (InvalidFile invalid) {
             throw new InvalidFile(
                     invalid.getMessage() + " A column that is a member of the values needs another name.", "rename");

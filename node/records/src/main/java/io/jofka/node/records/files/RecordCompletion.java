@@ -45,9 +45,12 @@ final class RecordCompletion {
     RecordCompletion(DataContext context, ChunkedProduce produce, Parameters params, Notes notes) {
         this.limits = context.limits();
         this.produce = produce;
-        partitions = new DumpPartitions(produce.target(), params.flag("repartition").orElse(null), notes);
+        partitions =
+                new DumpPartitions(produce.target(), params.flag("repartition").orElse(null), notes);
         schemas = new DumpSchemas(
-                context.schemas(), produce.target().topic().name(), !params.flag("encode").orElse(true));
+                context.schemas(),
+                produce.target().topic().name(),
+                !params.flag("encode").orElse(true));
         key = params.text("key").map(text -> text.getBytes(UTF_8)).orElse(null);
         List<RecordHeader> added =
                 params.all("header").stream().map(RecordCompletion::header).toList();

@@ -65,7 +65,8 @@ final class UploadedFile {
         boolean isArray = used == FileFormat.VALUES && mayBeOneArray(sample);
         cutAfterLine(used.isTable() || isArray ? 0 : Long.MAX_VALUE);
         if (used == FileFormat.VALUES || used == FileFormat.JSON) {
-            cutAfterLine(JsonSplitter.countWholeLines(openText(), used == FileFormat.JSON).orElse(lines));
+            cutAfterLine(JsonSplitter.countWholeLines(openText(), used == FileFormat.JSON)
+                    .orElse(lines));
         }
     }
 
@@ -77,13 +78,19 @@ final class UploadedFile {
 
     /** Among other values, an array is a value too. */
     private boolean mayBeOneArray(String sample) {
-        isOneArray = isOneArray != null ? isOneArray : options.firstLine() == 1
-                && !options.isEdit()
-                && switch (JsonStart.of(sample)) {
-                    case NOTHING, ARRAY -> true;
-                    case OBJECT, LINES_OF_ARRAYS -> false;
-                    case OTHER, DUMP -> FileFormat.NO_DATA.matcher(sample).replaceFirst("").startsWith("[");
-                };
+        isOneArray = isOneArray != null
+                ? isOneArray
+                : options.firstLine() == 1
+                        && !options.isEdit()
+                        && switch (JsonStart.of(sample)) {
+                            case NOTHING, ARRAY -> true;
+                            case OBJECT, LINES_OF_ARRAYS -> false;
+                            case OTHER, DUMP ->
+                                FileFormat.NO_DATA
+                                        .matcher(sample)
+                                        .replaceFirst("")
+                                        .startsWith("[");
+                        };
         return isOneArray;
     }
 
@@ -136,7 +143,11 @@ final class UploadedFile {
         return switch (used) {
             case LINES, WHOLE -> new LineRecords(text, options.keySeparator(), isTyped, options.firstLine(), notes);
             case JSON -> new JsonDump(new JsonSplitter(text, options.firstLine(), true));
-            case VALUES -> new JsonValues(new JsonSplitter(text, options.firstLine(), mayBeOneArray(text.sample())), options.keyField(), notes);
+            case VALUES ->
+                new JsonValues(
+                        new JsonSplitter(text, options.firstLine(), mayBeOneArray(text.sample())),
+                        options.keyField(),
+                        notes);
             case CSV, TSV -> new CsvRecords(new CsvTable(text, options.table(), notes), options, cells, notes);
         };
     }

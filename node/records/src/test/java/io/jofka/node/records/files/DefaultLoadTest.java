@@ -84,7 +84,8 @@ class DefaultLoadTest {
             """)
     void doubtfulContentIsLoadedOnlyOnRequest(String text, String query, String cause, int records) {
         assertThat(
-                topic.rejection(file(text), query), allOf(containsString(cause), containsString("acceptDoubtful=true")));
+                topic.rejection(file(text), query),
+                allOf(containsString(cause), containsString("acceptDoubtful=true")));
         topic.load(file(text), "acceptDoubtful=true" + (query.isEmpty() ? "" : "&" + query));
         assertThat(topic.records(), hasSize(records));
     }
@@ -109,7 +110,9 @@ class DefaultLoadTest {
         String first = "{\"records\":[" + RECORD + "],\"cursor\":\"c\",\"atEnd\":false}\n";
 
         assertThat(topic.rejection(utf8(first), ""), containsString("ends before the end of its topic"));
-        assertThat(topic.rejection(utf8(RECORD + "\n{\"cursor\":\"c\",\"problem\":{}}"), ""), containsString("ends before"));
+        assertThat(
+                topic.rejection(utf8(RECORD + "\n{\"cursor\":\"c\",\"problem\":{}}"), ""),
+                containsString("ends before"));
         assertThat(topic.load(utf8(first), "part=more").required("bytes").asInt(), is(0));
         topic.load(utf8(first + first.replace("false", "true")), "");
         assertThat(topic.records(), contains("v", "v"));

@@ -89,11 +89,14 @@ class SaveFileTest {
 
     @Test
     void columnsKeepNullsEmptyTextsAndTextThatALoadWouldDoubt() {
-        List<String> values = List.of("{\"a\":\"Total\",\"b\":null}", "{\"a\":\"\",\"b\":\"\"}", "{\"a\":null,\"b\":\"x\"}");
+        List<String> values =
+                List.of("{\"a\":\"Total\",\"b\":null}", "{\"a\":\"\",\"b\":\"\"}", "{\"a\":null,\"b\":\"x\"}");
         topic.load(utf8(String.join("\n", values)), "key=");
 
         assertThat(topic.save("columns=a,b").body(), is("a,b\r\n\"Total\",\r\n\"\",\"\"\r\n,x\r\n"));
-        assertThat(copied("columns=_key,a,b"), is(values.stream().map(value -> "=" + value).toList()));
+        assertThat(
+                copied("columns=_key,a,b"),
+                is(values.stream().map(value -> "=" + value).toList()));
     }
 
     @Test

@@ -155,13 +155,16 @@ final class CsvCoercion {
     Columns columns(StepBudget steps) {
         Map<String, Columns.Type> types = new HashMap<>();
         Set<String> optional = new HashSet<>();
-        objects.stream().flatMap(object -> object.declared(steps).stream()).distinct().forEach(name -> {
-            List<Shape> shapes = shapesOf(name, steps);
-            types.put(name, type(shapes));
-            if (!required.contains(name) || shapes.isEmpty() || allow(shapes, Shape.Kind.NULL)) {
-                optional.add(name);
-            }
-        });
+        objects.stream()
+                .flatMap(object -> object.declared(steps).stream())
+                .distinct()
+                .forEach(name -> {
+                    List<Shape> shapes = shapesOf(name, steps);
+                    types.put(name, type(shapes));
+                    if (!required.contains(name) || shapes.isEmpty() || allow(shapes, Shape.Kind.NULL)) {
+                        optional.add(name);
+                    }
+                });
         return new Columns(types, optional, true);
     }
 

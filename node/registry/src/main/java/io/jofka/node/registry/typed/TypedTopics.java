@@ -102,8 +102,9 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
         boolean isCurrent = lookup.catchUp();
         WireFormat wire = new WireFormat();
         ByteBuffer name = WireFormat.withGuid(guid, new byte[0], 0);
-        TopicSchema schema =
-                wire.read(name, null) ? lookup.subjects(lookup.rule(topic, part)).find(wire) : null;
+        TopicSchema schema = wire.read(name, null)
+                ? lookup.subjects(lookup.rule(topic, part)).find(wire)
+                : null;
         if (schema == null && !isCurrent) {
             throw SchemaLookup.metadataBehind("schema " + guid);
         }
