@@ -100,7 +100,7 @@ export async function createShop(request: APIRequestContext) {
     shop.deadLetters,
     Array.from({ length: 12 }, (_, id) => ({
       key: `failed-${id}`,
-      value: `{"orderId":9007199254740993,"total":-${id}.10}`,
+      valueBase64: btoa(`{"orderId":9007199254740993,"total":-${id}.10}`),
       headers,
     })),
   );

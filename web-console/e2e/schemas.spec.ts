@@ -73,6 +73,7 @@ test('register a schema, correct a refused change, compare the versions and dele
 test('produce, resend, load, save and look up typed records without losing a digit', async ({ page, request }) => {
   const topic = await typedTopic(request);
   const exact = '{"id":9007199254740993,"total":12345678901234567890.10}';
+  const shown = '{"id":"9007199254740993","total":"12345678901234567890.10"}';
   const value = page.getByLabel('Value', { exact: true });
   const load = async (name: string, buffer: Buffer) => {
     await button(page, 'Load file').click();
@@ -91,7 +92,7 @@ test('produce, resend, load, save and look up typed records without losing a dig
   await button(page, 'Produce').click();
   await button(page, 'partition 0, offset 0').click();
   await button(page, 'Edit and resend…').click();
-  await expect(value).toContainText(/"id": 9007199254740993/);
+  await expect(value).toContainText(/"id": "9007199254740993"/);
   await button(page, 'Produce').dblclick();
   await button(page, 'partition 0, offset 1').click();
   await expect(page.getByRole('heading', { name: 'Partition 0, offset 1' })).toBeVisible();
@@ -105,14 +106,14 @@ test('produce, resend, load, save and look up typed records without losing a dig
   const dump = readFileSync(await (await download).path());
   await page.keyboard.press('Escape');
   await load('dump.csv', dump);
-  await expect(page.getByRole('cell', { name: exact })).toHaveCount(4);
+  await expect(page.getByRole('cell', { name: shown })).toHaveCount(4);
   await expect(page.getByRole('cell', { name: '{"id":2,"total":0.50}' })).toHaveCount(2);
 
   await button(page, 'Look up key').click();
   await page.getByLabel('Key', { exact: true }).fill('o-1');
   await button(page, 'Look up').click();
   await expect(page.getByRole('heading', { name: 'Partition 0, offset 4' })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'value' })).toContainText('"id": 9007199254740993');
+  await expect(page.getByRole('region', { name: 'value' })).toContainText('"id": "9007199254740993"');
   await page.getByRole('link', { name: /^id \d+$/ }).click();
   await expect(page.getByRole('link', { name: `${topic}-value, version 1` })).toBeVisible();
 });

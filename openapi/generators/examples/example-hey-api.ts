@@ -25,7 +25,7 @@ await registerSchema({ path: { subject: `${path.topic}-value` }, body: { schema:
 await createTopic({ body: { name: path.topic, configs: { 'schema.value': 'full' } }, throwOnError });
 // as a number, JavaScript would round it
 await produceRecords({ path, body: { records: [{ value: '1712238412889623555' }] }, throwOnError });
-console.log('long', (await readTopic({ path, query: { longs: 'string' }, throwOnError })).data.records[0]!.value);
+console.log('long', (await readTopic({ path, throwOnError })).data.records[0]!.value);
 await deleteTopic({ path, throwOnError });
 
 const { error } = await getTopic({ path });

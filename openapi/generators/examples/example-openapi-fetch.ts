@@ -33,7 +33,7 @@ await must(api.POST('/subjects/{subject}/versions', { params: { path: { subject:
 await must(api.POST('/api/v1/topics', { body: { name: path.topic, configs: { 'schema.value': 'full' } } }));
 // as a number, JavaScript would round it
 await must(api.POST(records, { params: { path }, body: { records: [{ value: '1712238412889623555' }] } }));
-console.log('long', (await must(api.GET(records, { params: { path, query: { longs: 'string' } } }))).records[0]!.value);
+console.log('long', (await must(api.GET(records, { params: { path } }))).records[0]!.value);
 await must(api.DELETE('/api/v1/topics/{topic}', { params: { path } }));
 
 const { error } = await api.GET('/api/v1/topics/{topic}', { params: { path } });

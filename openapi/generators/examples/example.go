@@ -72,8 +72,7 @@ func main() {
 	must(client.TopicsAPI.CreateTopic(ctx).TopicSpec(*spec).Execute())
 	ids := []jofka.RecordInput{{Value: int64(1712238412889623555)}}
 	must(client.RecordsAPI.ProduceRecords(ctx, typed).ProduceRequest(*jofka.NewProduceRequest(ids)).Execute())
-	// numbers in keys and values become float64, which would round this one
-	page = must(client.RecordsAPI.ReadTopic(ctx, typed).Longs("string").Execute())
+	page = must(client.RecordsAPI.ReadTopic(ctx, typed).Execute())
 	fmt.Println("long", page.Records[0].Value)
 	must(client.TopicsAPI.DeleteTopic(ctx, typed).Execute())
 

@@ -47,7 +47,7 @@ await new SchemasApi(configuration).registerSchema({ subject: `${typed}-value`, 
 await topics.createTopic({ topicSpec: { name: typed, configs: { 'schema.value': 'full' } } });
 // as a number, JavaScript would round it
 await records.produceRecords({ topic: typed, produceRequest: { records: [{ value: '1712238412889623555' }] } });
-console.log('long', (await records.readTopic({ topic: typed, longs: 'string' })).records[0]!.value);
+console.log('long', (await records.readTopic({ topic: typed })).records[0]!.value);
 await topics.deleteTopic({ topic: typed });
 
 try {

@@ -25,7 +25,9 @@ export interface ReadOptions extends FormatOptions {
 
 export type Gap = Required<OffsetGap>;
 
-export interface IncomingRecord<V = unknown> extends Pick<LogRecord, 'keySchemaId' | 'valueSchemaId'> {
+type SchemaMembers = `${'key' | 'value'}${'SchemaId' | 'Message'}`;
+
+export interface IncomingRecord<V = unknown> extends Pick<LogRecord, SchemaMembers> {
   topic: string;
   partition: number;
   offset: number;
@@ -89,6 +91,8 @@ export function decodeRecord<V>(raw: LogRecord, formats: FormatOptions): Incomin
     headers: raw.headers?.map(({ name, value, valueBase64 }) => ({ name, value: dataOf(value, valueBase64) })) ?? [],
     ...(raw.keySchemaId !== undefined && { keySchemaId: raw.keySchemaId }),
     ...(raw.valueSchemaId !== undefined && { valueSchemaId: raw.valueSchemaId }),
+    ...(raw.keyMessage !== undefined && { keyMessage: raw.keyMessage }),
+    ...(raw.valueMessage !== undefined && { valueMessage: raw.valueMessage }),
   };
   const reason =
     raw.unreadable ??

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { decodeRecord, type IncomingRecord } from './incoming.js';
 import { encodeRecord, type OutgoingRecord } from './outgoing.js';
 
 const circular: Record<string, unknown> = {};
@@ -15,6 +16,16 @@ test.each<[OutgoingRecord, string]>([
   ],
 ])('record %# is encoded exactly', (record, json) => {
   expect(encodeRecord(record)).toBe(json);
+});
+
+test.each([
+  { key: '', value: '[7]', headers: [{ name: 'a', value: null }] },
+  { key: 7, value: null, headers: [] },
+  { key: null, value: { cents: 1 }, valueSchemaId: 3, valueMessage: 'Refund', headers: [] },
+])('record %# is sent as it was read', (members) => {
+  const raw = { topic: 't', partition: 0, offset: 1, timestampMs: 2, ...members };
+  const read = decodeRecord(raw as Parameters<typeof decodeRecord>[0], {}) as IncomingRecord<OutgoingRecord['value']>;
+  expect(JSON.parse(encodeRecord(read))).toEqual(raw);
 });
 
 test.each([

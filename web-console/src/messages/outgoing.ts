@@ -1,4 +1,5 @@
 import { api, type Call, type Schema } from '../api/client';
+import { jsonErrorOf } from '../files/rawJson';
 import { encode, type InputFormat, toBase64 } from './decoders';
 
 type Input = Schema['RecordInput'];
@@ -26,6 +27,19 @@ export function partOf(
   } catch (invalid) {
     return { members: {}, error: (invalid as Error).message };
   }
+}
+
+/** Like `partOf`, but an object or array is sent as JSON, because the node would mark a string as text. */
+export function schemalessPart(
+  part: 'key' | 'value',
+  format: InputFormat,
+  text: string,
+  asBytes: boolean,
+): { members: object; error?: string } {
+  const isJson = format === 'text' && /^\s*[{[]/.test(text) && !jsonErrorOf(text);
+  return isJson && !asBytes && text === text.trim()
+    ? { members: { [part]: new JsonText(text) } }
+    : partOf(part, format, text, asBytes || isJson);
 }
 
 export function bodyOf({ records }: { records: Input[] }): string {

@@ -4,7 +4,7 @@ import { jsonErrorOf, withoutSpaces } from '../files/rawJson';
 import { useEncoding } from '../schemas/encoding';
 import { Select } from '../ui/Field';
 import { decoders, type InputFormat, isDecodedByNode } from './decoders';
-import { JsonText, partOf } from './outgoing';
+import { JsonText, schemalessPart } from './outgoing';
 
 /** What a key or value is before the user changes it. */
 export interface Draft {
@@ -31,13 +31,13 @@ export function usePart(part: 'key' | 'value', schema: Schema['TopicSchema'] | u
         members: { [part]: problem ? text : new JsonText(withoutSpaces(text)), ...encoding.members },
         error: problem && `Not valid JSON: ${problem}`,
       }
-    : partOf(part, format, text, encoding.isRaw);
+    : schemalessPart(part, format, text, encoding.isRaw);
   const wasJson = draft.original && /^\s*[{[]/.test(draft.text) && !jsonErrorOf(draft.text);
   const broken = wasJson && !isJson && format === draft.format && jsonErrorOf(text);
   return {
     ...input,
     warning: broken ? `The original was JSON, but this is not: ${broken}` : undefined,
-    query: encoding.typed ? { encode: true, ...encoding.query } : {},
+    query: encoding.typed ? encoding.query : {},
     text,
     setText,
     schemaFields: format === 'text' && encoding.fields,

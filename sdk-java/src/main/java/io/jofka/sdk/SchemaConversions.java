@@ -35,7 +35,11 @@ final class SchemaConversions {
     private static final List<ConvertedRecord> UNCHANGED =
             Collections.nCopies(MAX_RECORDS, new ConvertedRecord(null, null, null, null, null, null, null));
 
-    private record TopicState(boolean isTyped, long atNanos) {}
+    /**
+     * @param isTyped whether plain keys or values are encoded, because the topic has a subject or requires a schema
+     * @param isRequired whether it requires a schema
+     */
+    private record TopicState(boolean isTyped, boolean isRequired, long atNanos) {}
 
     private final Nodes nodes;
     private final Admin admin;
@@ -48,7 +52,7 @@ final class SchemaConversions {
         this.admin = admin;
     }
 
-    /** Whether the topic is known to require no schema. Never blocks, and keeps the answer fresh for a topic that is in use. */
+    /** Whether the topic is known to have no schema. Never blocks, and keeps the answer fresh for a topic that is in use. */
     boolean isKnownAsPlain(String topic) {
         TopicState known = topics.get(topic);
         if (known == null || known.isTyped()) {
@@ -72,31 +76,37 @@ final class SchemaConversions {
         }
     }
 
-    /** Whether the topic requires a schema for its keys or values. */
-    private boolean isTyped(String topic) {
+    private TopicState state(String topic) {
         TopicState known = topics.get(topic);
-        return (known != null && known.isTyped()) || (!isKnownAsPlain(topic) && lookUp(topic));
+        boolean isValid = known != null
+                && (known.isRequired()
+                        || (known.isTyped()
+                                ? System.nanoTime() - known.atNanos() < MAX_AGE_NANOS
+                                : isKnownAsPlain(topic)));
+        return known != null && isValid ? known : lookUp(topic);
     }
 
-    /** False also if the topic was deleted meanwhile. */
+    /** Whether the topic requires a schema. False also if it was deleted meanwhile. */
     boolean isTypedForReader(String topic) {
         try {
-            return isTyped(topic);
+            return state(topic).isRequired();
         } catch (ProblemException e) {
             if (e.problem().status() != 404) {
                 throw e;
             }
-            topics.put(topic, new TopicState(false, System.nanoTime()));
+            topics.put(topic, new TopicState(false, false, System.nanoTime()));
             return false;
         }
     }
 
-    private boolean lookUp(String topic) {
+    private TopicState lookUp(String topic) {
         TopicSchemas schemas = admin.schemas().ofTopic(topic);
-        boolean isTyped = !schemas.key().validation().equals("off")
+        boolean isRequired = !schemas.key().validation().equals("off")
                 || !schemas.value().validation().equals("off");
-        topics.put(topic, new TopicState(isTyped, System.nanoTime()));
-        return isTyped;
+        boolean hasSubject = schemas.key().id() != null || schemas.value().id() != null;
+        TopicState state = new TopicState(isRequired || hasSubject, isRequired, System.nanoTime());
+        topics.put(topic, state);
+        return state;
     }
 
     /** The topic has rejected a record, perhaps because it has become typed. */
@@ -121,7 +131,7 @@ final class SchemaConversions {
 
     /** Returns the results of the first records, at least one. */
     List<ConvertedRecord> encode(String topic, Map<String, Object> body) {
-        return isTyped(topic) ? results(nodes.call(request(topic, "encode", body))) : UNCHANGED;
+        return state(topic).isTyped() ? results(nodes.call(request(topic, "encode", body))) : UNCHANGED;
     }
 
     /** Like {@link #encode}. */

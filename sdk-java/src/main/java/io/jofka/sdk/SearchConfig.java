@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** What to search for. A record must pass all filters. Not thread-safe. */
 public final class SearchConfig {
     private final String topic;
-    private final Map<String, String> parameters = new TreeMap<>(Map.of("to", "latest"));
+    private final Map<String, String> parameters = new TreeMap<>(Map.of("to", "latest", "longs", "number"));
     private String cursor = "";
 
     /** Finds all committed records that the topic has when the search begins, the oldest first. */

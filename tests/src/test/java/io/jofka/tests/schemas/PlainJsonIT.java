@@ -92,7 +92,7 @@ class PlainJsonIT {
         TypedTopic topic = TypedTopic.create(node.api(), "renamed", 1, "'schema.key':'full'");
         topic.register("-key", order(""));
         topic.register("-key", order(",{'name':'c','type':'int','default':1}").replace("'n'", "'m','aliases':['n']"));
-        topic.produce("{'key':{'n':1}}", "{'key':{'m':1}}", "{'key':{'m':1,'c':2}}")
+        topic.produce("{'key':{'n':1},'value':null}", "{'key':{'m':1},'value':null}", "{'key':{'m':1,'c':2},'value':null}")
                 .orFail();
         assertThat(found(topic, "keyEquals", "{\"n\":1}"), contains("0", "1"));
         assertThat(found(topic, "keyEquals", "{\"m\":1,\"c\":1}"), contains("0", "1"));
@@ -227,8 +227,8 @@ class PlainJsonIT {
         TypedTopic topic = TypedTopic.create(node.api(), "text", 1, "");
         topic.produce(
                         "{'value':{'name':'M\\u00fcller'}}",
-                        "{'key':'MÜLLER'}",
-                        "{'headers':[{'name':'by','value':'mu\\u0308ller'}]}",
+                        "{'key':'MÜLLER','value':null}",
+                        "{'value':null,'headers':[{'name':'by','value':'mu\\u0308ller'}]}",
                         "{'value':'Muller'}")
                 .orFail();
         assertThat(found(topic, "valueContains", "Müller"), contains("0"));

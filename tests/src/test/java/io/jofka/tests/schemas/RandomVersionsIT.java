@@ -61,7 +61,7 @@ class RandomVersionsIT {
         Rest.Answer stored = topic.produce("{'value':" + value + "}");
         assertThat(context + " " + value + " " + stored.text(), stored.status(), is(200));
         String records = Json.rawMembers(node.api()
-                        .get("/topics/" + topic.name() + "/partitions/0/records?offset=-1")
+                        .get("/topics/" + topic.name() + "/partitions/0/records?offset=-1&longs=number")
                         .orFail()
                         .text())
                 .getOrDefault("records", "");

@@ -113,7 +113,7 @@ class SearchIT {
                         .array());
         produce(
                 "counts",
-                "{'value':'2'},{'value':'2','headers':[{'name':'__value_schema_id','valueBase64':'%s'}]}"
+                "{'valueBase64':'Mg=='},{'valueBase64':'Mg==','headers':[{'name':'__value_schema_id','valueBase64':'%s'}]}"
                         .formatted(id));
         assertThat(get("counts/records?valueContains=", "25").findValuesAsText("offset"), contains("1"));
     }

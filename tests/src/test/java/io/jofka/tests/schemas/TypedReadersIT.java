@@ -8,11 +8,13 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
@@ -25,9 +27,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.hamcrest.Matcher;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups, queues, webhooks and live tails on typed topics, and the rights to their schemas. */
@@ -96,13 +102,13 @@ class TypedReadersIT {
 
     @Test
     @Timeout(120)
-    void everyReaderGetsLongsAsStringsOnRequest() throws IOException, InterruptedException {
+    void everyReaderGetsLargeLongsAsStrings() throws IOException, InterruptedException {
         TypedTopic topic = as("admin", "longs").created(1, "'schema.key':'full','schema.value':'full'");
         topic.register("-key", "'long'");
         topic.register("-value", order(",{'name':'id','type':['null','long']}"));
         String value = "{'n':1,'id':'1712238412889623555'}";
         topic.produce("{'key':'9007199254740993','value':" + value + "}").orFail();
-        assertThat(topic.column("value"), contains("{'n':1,'id':1712238412889623555}"));
+        assertThat(text(topic.read("&longs=number").at("/0/value")), is("{'n':1,'id':1712238412889623555}"));
         String record = ("'key':'9007199254740993','keySchemaId':\\d+,'value':\\Q" + value + "\\E").replace('\'', '"');
         Matcher<String> hasRecord = matchesPattern("(?s).*" + record + ".*");
 
@@ -115,12 +121,12 @@ class TypedReadersIT {
                 "/topics/longs/partitions/0/records?",
                 "/topics/longs/records/latest?key=9007199254740993&",
                 "/queues/longs/records?")) {
-            assertThat(read, topic.get(read + "longs=string").toString(), hasRecord);
+            assertThat(read, topic.get(read + "format=auto").toString(), hasRecord);
         }
-        String fetch = "{'longs':'string','positions':[{'topic':'longs','partition':0,'offset':0}]}";
+        String fetch = "{'positions':[{'topic':'longs','partition':0,'offset':0}]}";
         assertThat(topic.send("POST", "/records/fetch", fetch).text(), hasRecord);
         assertThat(
-                topic.send("POST", "/queues/longs/receive", "{'longs':'string','waitMs':20000}")
+                topic.send("POST", "/queues/longs/receive", "{'waitMs':20000}")
                         .text(),
                 hasRecord);
 
@@ -131,12 +137,12 @@ class TypedReadersIT {
                     .json()
         };
         Await.until(DEADLINE, "a record", () -> {
-            String poll = "{'longs':'string','waitMs':5000,'cursor':" + last[0].path("cursor") + "}";
+            String poll = "{'waitMs':5000,'cursor':" + last[0].path("cursor") + "}";
             last[0] = topic.send("POST", member + "/poll", poll).orFail().json();
             return last[0].findValue("value") != null;
         });
         assertThat(last[0].toString(), hasRecord);
-        assertThat(firstEvent("/topics/longs/records?from=earliest&longs=string"), hasRecord);
+        assertThat(firstEvent("/topics/longs/records?from=earliest"), hasRecord);
     }
 
     @Test
@@ -153,6 +159,57 @@ class TypedReadersIT {
                             .toString(),
                     is("{\"n\":1,\"id\":\"1712238412889623555\"}"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AVRO, 1", "PROTOBUF, 2", "JSON, 3"})
+    void whatJavaScriptReadsAndPostsAgainIsTheSameRecord(String type, long seed) {
+        TypedTopic topic = as("admin", "trip-" + type).created(1, "");
+        for (String part : List.of("-key", "-value")) {
+            topic.register(topic.name() + part, type, TypedRoundTrip.SCHEMAS.get(type));
+        }
+        int count = 50;
+        topic.produce(TypedRoundTrip.records(new Random(seed), count)).orFail();
+        List<String> formats = List.of("", "&format=schema", "&format=base64", "&longs=string");
+
+        for (String format : formats) {
+            topic.produce(TypedRoundTrip.throughJavaScript(topic.read("&maxRecords=" + count + format)))
+                    .orFail();
+        }
+
+        assertThat(topic.read("").findValues("valueSchemaId").size(), greaterThan(count));
+        JsonNode stored = topic.read("&format=base64");
+        stored.forEach(record -> ((ObjectNode) record).remove("offset"));
+        assertThat(stored.size(), is(count * (1 + formats.size())));
+        for (int i = count; i < stored.size(); i++) {
+            assertThat(formats.get(i / count - 1), stored.get(i), is(stored.get(i % count)));
+        }
+    }
+
+    @Test
+    void everyRouteEncodesForASubjectUnlessItIsToldNotTo() {
+        TypedTopic source = as("admin", "unencoded").created(1, "");
+        source.produce("{'value':{'n':1}}").orFail();
+        TypedTopic topic = as("admin", "subject-only").created(1, "");
+        int id = topic.register("-value", order(""));
+        String encoded = base64(TypedTopic.framed(id, "02"));
+        String body = TypedTopic.body("{'topic':'subject-only','value':{'n':1}}");
+
+        for (String query : List.of("", "?encode=false")) {
+            topic.post("/records" + query, body).orFail();
+            topic.post("/partitions/0/records" + query, body).orFail();
+            topic.post("/records/raw" + query, "{'n':1}").orFail();
+            topic.send("POST", "/transactions" + query, body).orFail();
+            source.post("/records/copy" + query, "{'target':'subject-only'}").orFail();
+        }
+        topic.produce("{'valueBase64':'" + encoded + "'}", "{'value':" + text(topic.read("&format=text").at("/0/value")) + "}")
+                .orFail();
+
+        List<String> expected = new ArrayList<>(Collections.nCopies(12, encoded));
+        Collections.fill(expected.subList(5, 10), base64("{\"n\":1}".getBytes(StandardCharsets.UTF_8)));
+        Await.until(DEADLINE, "all records", () -> topic.read("").size() == expected.size());
+        assertThat(topic.read("&format=base64").findValuesAsText("valueBase64"), is(expected));
+        TypedTopic.assertRejected(topic.produce("{'value':{'n':1,'m':1}}"), "/records/0/value/m");
     }
 
     private static String firstEvent(String path) throws IOException, InterruptedException {

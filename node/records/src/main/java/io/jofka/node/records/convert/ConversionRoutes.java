@@ -41,7 +41,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     }
 
     public void encode(ServerRequest request, ServerResponse response, String topic) {
-        SchemaChoices choices = new SchemaChoices(Map.of(), false);
+        SchemaChoices choices = new SchemaChoices(Map.of(), true);
         Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
         serve(request, response, topic, List.of("keyText", "keyJson", "valueJson"), (item, part, fields, out) -> {
             RecordEncoder encoder = encoders.computeIfAbsent(

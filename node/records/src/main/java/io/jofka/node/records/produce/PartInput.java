@@ -70,6 +70,14 @@ public final class PartInput {
         }
     }
 
+    /** Whether a string is data that begins with its schema id, as a read with {@code format=text} returns it. */
+    boolean isEncodedText(ByteBuffer given) {
+        return form == Form.STRING
+                && !namesSchema()
+                && given.remaining() > Integer.BYTES
+                && given.get(given.position()) == 0;
+    }
+
     /** What was given, as JSON. */
     ByteBuffer json(ByteBuffer given) {
         if (form == Form.JSON || form == Form.ROW) {

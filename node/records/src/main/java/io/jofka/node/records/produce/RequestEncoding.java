@@ -43,7 +43,16 @@ public final class RequestEncoding implements AutoCloseable {
     private boolean hasRejected;
 
     public RequestEncoding(DataContext context) {
-        this(context, context.schemas(), false, Map.of(), false);
+        this(context, Parameters.NONE);
+    }
+
+    /** For requests whose only parameter about schemas is {@code encode}. */
+    public RequestEncoding(DataContext context, Parameters params) {
+        this(context, context.schemas(), false, Map.of(), usesSubjects(params));
+    }
+
+    private static boolean usesSubjects(Parameters params) {
+        return params.flag("encode").orElse(true);
     }
 
     /** For records that are encoded already. */
@@ -52,9 +61,9 @@ public final class RequestEncoding implements AutoCloseable {
     }
 
     /** With the parameters of a produce request. Throws a problem if they name a version for a part without a schema. */
-    static RequestEncoding of(DataContext context, Parameters params, TopicTarget target, boolean encodesByDefault) {
+    static RequestEncoding of(DataContext context, Parameters params, TopicTarget target) {
         boolean coerce = params.flag("coerce").orElse(false);
-        boolean usesSubjects = params.flag("encode").orElse(encodesByDefault || params.has("original"));
+        boolean usesSubjects = usesSubjects(params);
         if (!params.has("keyVersion") && !params.has("valueVersion")) {
             return new RequestEncoding(context, context.schemas(), coerce, Map.of(), usesSubjects);
         }
@@ -63,18 +72,23 @@ public final class RequestEncoding implements AutoCloseable {
             String name = part.text() + "Version";
             String config = "schema." + part.text();
             params.text(name).ifPresent(text -> pins.put(part, VersionPin.ofParameter(name, text)));
-            if (!usesSubjects
-                    && !pins.getOrDefault(part, VersionPin.AUTO).isAuto()
+            if (!pins.getOrDefault(part, VersionPin.AUTO).isAuto()
                     && target.topic()
                             .configs()
                             .getOrDefault(config, "off")
                             .strip()
-                            .equals("off")) {
+                            .equals("off")
+                    && !(usesSubjects && hasSubject(context.schemas(), target))) {
                 throw ProblemException.parameter(
                         name, "'" + name + "' needs a typed topic, but " + config + " is off.");
             }
         }
         return new RequestEncoding(context, context.schemas(), coerce, pins, usesSubjects);
+    }
+
+    private static boolean hasSubject(TopicSchemas schemas, TopicTarget target) {
+        String topic = target.topic().name();
+        return schemas.hasSubject(topic) || (schemas.catchUp() && schemas.hasSubject(topic));
     }
 
     private RequestEncoding(
@@ -98,6 +112,11 @@ public final class RequestEncoding implements AutoCloseable {
 
     void setOriginal(OriginalRecord record) {
         original = record;
+    }
+
+    /** Learns of a subject that was just registered at another node. Too slow for frequent requests. */
+    void catchUp() {
+        var _ = usesSubjects && choices.catchUp(schemas::catchUp);
     }
 
     public ForTopic of(TopicTarget target) {
@@ -188,7 +207,7 @@ public final class RequestEncoding implements AutoCloseable {
             this.target = target;
             this.isCharged = isCharged;
             this.mayBeTyped = choices.isRetry()
-                    || usesSubjects
+                    || (usesSubjects && schemas.hasSubject(target.topic().name()))
                     || schemas.isTyped(target.topic().name());
         }
 
@@ -252,13 +271,14 @@ public final class RequestEncoding implements AutoCloseable {
                 return given;
             }
             ByteBuffer idHeader = input.part.idIn(record.headers());
-            if (input.form == PartInput.Form.BYTES) {
+            if (input.form == PartInput.Form.BYTES || input.isEncodedText(given)) {
                 if (input.namesSchema()) {
                     String member = input.part.text();
                     throw new InvalidValue(
                             "Bytes are stored as they are; omit " + member + "SchemaId and " + member + "Message.");
                 }
                 encoder.check(given, idHeader);
+                input.form = PartInput.Form.BYTES;
                 return given;
             }
             ByteBuffer json = input.json(given);

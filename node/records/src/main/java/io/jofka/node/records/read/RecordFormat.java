@@ -36,7 +36,7 @@ public record RecordFormat(
         return new RecordFormat(
                 params.has("keyFormat") ? style(params, "keyFormat", "auto") : both,
                 params.has("valueFormat") ? style(params, "valueFormat", "auto") : both,
-                view(params.choice("longs", "number", "number", "string"))
+                view(params.choice("longs", "auto", "auto", "number", "string"))
                         .as(params.text("readerVersion")
                                 .map(text -> VersionPin.ofParameter("readerVersion", text))
                                 .orElse(VersionPin.AUTO)),
@@ -45,12 +45,21 @@ public record RecordFormat(
                 params.flag("origin").orElse(false));
     }
 
+    /** For files, which are not parsed by a client of the API. */
+    public RecordFormat withLongsAsNumbers() {
+        return new RecordFormat(key, value, JsonView.PLAIN.as(view.version()), maxValueBytes, oneLine, withOrigin);
+    }
+
     private static Style style(Parameters params, String name, String absent) {
         return style(params.choice(name, absent, "auto", "json", "text", "base64", "schema"));
     }
 
     static JsonView view(String longs) {
-        return longs.equals("string") ? JsonView.LONGS_AS_STRINGS : JsonView.PLAIN;
+        return switch (longs) {
+            case "string" -> JsonView.LONGS_AS_STRINGS;
+            case "number" -> JsonView.PLAIN;
+            default -> JsonView.SAFE;
+        };
     }
 
     static Style style(String name) {

@@ -2,6 +2,7 @@ package io.jofka.node.registry.avro;
 
 import io.jofka.node.registry.avro.AvroUnion.Shape;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ final class AvroToJson {
     private final int origin;
     private final long maxBytes;
     private final boolean longsAsStrings;
+    private final boolean largeAsStrings;
     private final boolean marksUnions;
     private final boolean isStandard;
 
@@ -28,6 +30,7 @@ final class AvroToJson {
         this.origin = out.length();
         this.maxBytes = maxBytes;
         this.longsAsStrings = view.longs() == JsonView.Longs.STRINGS;
+        this.largeAsStrings = view.longs() == JsonView.Longs.SAFE;
         this.marksUnions = view.marksUnions();
         this.isStandard = view.isStandard();
     }
@@ -38,7 +41,12 @@ final class AvroToJson {
             throw new InvalidValue("The value expands to more than " + maxBytes + " bytes of JSON.");
         }
         if (type.logical != null && type.kind != Schema.Type.STRING && !isStandard) {
-            scalar(type.logical.read(type, in), Shape.of(type) == Shape.NUMBER && !longsAsStrings);
+            String text = type.logical.read(type, in);
+            scalar(
+                    text,
+                    Shape.of(type) == Shape.NUMBER
+                            && !longsAsStrings
+                            && (!largeAsStrings || LargeNumbers.isSafe(new BigDecimal(text))));
             return;
         }
         switch (type.kind) {
@@ -46,10 +54,11 @@ final class AvroToJson {
             case BOOLEAN -> out.ascii(Boolean.toString(in.readBoolean()));
             case INT -> out.number(in.readInt());
             case LONG -> {
-                if (longsAsStrings) {
-                    out.raw('"').number(in.readLong()).raw('"');
+                long value = in.readLong();
+                if (longsAsStrings || (largeAsStrings && !LargeNumbers.isSafe(value))) {
+                    out.raw('"').number(value).raw('"');
                 } else {
-                    out.number(in.readLong());
+                    out.number(value);
                 }
             }
             case FLOAT -> {
@@ -131,15 +140,19 @@ final class AvroToJson {
         out.raw(map ? '}' : ']');
     }
 
-    /** Prints a long or decimal as a number, because as a string or in a wrapper it would select another union branch. */
-    private void exactNumber(AvroType type) {
-        String text = type.logical == null ? Long.toString(in.readLong()) : type.logical.read(type, in);
+    /** Makes the long or decimal at the end of the output a number, because as a string or in a wrapper it would select another union branch. */
+    private void unquoteExactNumber(int start) {
+        if (out.array()[start] != '"') {
+            return;
+        }
+        String text = new String(out.array(), start + 1, out.length() - start - 2, StandardCharsets.US_ASCII);
         BigDecimal value = new BigDecimal(text);
         double rounded = value.doubleValue();
         if (Double.isInfinite(rounded) || BigDecimal.valueOf(rounded).compareTo(value) != 0) {
             throw new InvalidValue("JavaScript would round this number, and its union has no way to write it as a"
                     + " string. Read it with longs=number.");
         }
+        out.length(start);
         out.ascii(text);
     }
 
@@ -164,15 +177,16 @@ final class AvroToJson {
     void branch(AvroType type, int branch, Runnable content) {
         AvroUnion union = type.union();
         AvroType chosen = type.children[branch];
-        boolean looksLikeOther =
-                longsAsStrings && chosen.isLongOrDecimal() && union.branchForShape(Shape.STRING) != branch;
-        if (looksLikeOther && union.isMemberName(type.names.get(branch))) {
-            exactNumber(chosen);
-            return;
-        }
+        boolean looksLikeOther = (longsAsStrings || largeAsStrings)
+                && chosen.isLongOrDecimal()
+                && union.branchForShape(Shape.STRING) != branch;
         int start = out.length();
         content.run();
-        if (looksLikeOther
+        if (looksLikeOther && union.isMemberName(type.names.get(branch))) {
+            unquoteExactNumber(start);
+            return;
+        }
+        if ((looksLikeOther && (longsAsStrings || out.array()[start] == '"'))
                 || (union.ambiguous
                         && (union.branchForShape(Shape.startingWith(out.array()[start])) != branch
                                 || union.branchOfWrapper(out.array(), start, out.length()) != AvroUnion.NONE))) {

@@ -353,6 +353,12 @@ public final class JsonSchema implements ParsedSchema {
             quoted.get(json);
             out.length(start);
             out.raw(json, 0, json.length);
+        } else if (view.longs() == JsonView.Longs.SAFE
+                && LargeNumbers.quoted(out.array(), start, out.length()).remaining() > out.length() - start) {
+            byte[] json = Arrays.copyOfRange(out.array(), start, out.length());
+            out.length(start);
+            json = NumberStrings.quote(graph.root(), json, stepsFor(json));
+            out.raw(json, 0, json.length);
         }
     }
 
@@ -365,8 +371,21 @@ public final class JsonSchema implements ParsedSchema {
             StepBudget steps = new StepBudget(STEPS_FOR_COLUMNS);
             data = cells(steps).coerce(data, steps);
         }
-        check(data, 0, data.length);
-        return data;
+        try {
+            check(data, 0, data.length);
+            return data;
+        } catch (InvalidValue invalid) {
+            byte[] numbers = NumberStrings.unquote(graph.root(), data, stepsFor(data));
+            if (numbers.length == data.length) {
+                throw invalid;
+            }
+            check(numbers, 0, numbers.length);
+            return numbers;
+        }
+    }
+
+    private static StepBudget stepsFor(byte[] json) {
+        return new StepBudget(STEPS_FOR_COLUMNS + STEPS_PER_BYTE * json.length);
     }
 
     private CsvCoercion cells(StepBudget steps) {
@@ -383,8 +402,12 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public byte[] fromStandardJson(byte[] json, int from, int to) {
-        var _ = fromJson(JsonText.replaceUnpairedSurrogates(json, from, to), 0, to - from, null, false);
-        return compact(json, Math.max(from, Utf8.start(json, from, to)), to);
+        int start = Math.max(from, Utf8.start(json, from, to));
+        byte[] valid = JsonText.replaceUnpairedSurrogates(json, start, to);
+        checkSyntax(valid, 0, valid.length);
+        valid = compact(valid, 0, valid.length);
+        check(valid, 0, valid.length);
+        return compact(json, start, to);
     }
 
     @Override

@@ -54,15 +54,10 @@ final class PlainJsonEncoder implements RecordEncoder {
         this.check = new PartCheck(lookup, rule, () -> choices.catchUp(lookup::catchUp));
         this.isTyped = choices.isRetry()
                 ? choices.get(choiceName()).isPresent()
-                : rule.isTyped() || (choices.usesSubjects() && hasSubject());
+                : rule.isTyped() || (choices.usesSubjects() && lookup.subjects(rule).newest.isPresent());
         if (isTyped) {
             choices.put(choiceName(), DEFAULT_SCHEMA);
         }
-    }
-
-    private boolean hasSubject() {
-        var _ = choices.catchUp(lookup::catchUp);
-        return lookup.subjects(rule).newest.isPresent();
     }
 
     private String choiceName() {

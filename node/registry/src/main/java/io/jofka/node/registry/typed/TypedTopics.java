@@ -81,6 +81,18 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     }
 
     @Override
+    public boolean hasSubject(String topic) {
+        return isUsed()
+                && (lookup.catalog.latest(topic + "-value").isPresent()
+                        || lookup.catalog.latest(topic + "-key").isPresent());
+    }
+
+    @Override
+    public boolean catchUp() {
+        return lookup.catchUp();
+    }
+
+    @Override
     public RecordEncoder encoder(String topic, RecordPart part, Predicate<String> mayDescribe, SchemaChoices choices) {
         return new PlainJsonEncoder(lookup, rejections, lookup.rule(topic, part), mayDescribe, choices);
     }

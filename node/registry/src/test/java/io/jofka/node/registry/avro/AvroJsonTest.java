@@ -160,6 +160,26 @@ class AvroJsonTest {
         assertThat(encode(schema, shown, false), is(data));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'array','items':'long'} | [9007199254740991,-9007199254740991] | [9007199254740991,-9007199254740991]
+            {'type':'array','items':'long'} | [9007199254740992,-9007199254740992] | ['9007199254740992','-9007199254740992']
+            ['null','long']   | -9223372036854775808  | '-9223372036854775808'
+            MONEY             | 1.5                   | 1.50
+            bytes:big-decimal | 0.1234567890123456789 | '0.1234567890123456789'
+            bytes:big-decimal | 1e-999                | '1E-999'
+            ['long','string'] | 1                     | 1
+            ['long','string'] | 9007199254740993      | {'long':'9007199254740993'}
+            ['int','long']    | {'long':1}            | {'long':1}
+            ['long','string',{'type':'map','values':'long'}] | 1 | 1
+            """)
+    void byDefaultOnlyWhatJavaScriptWouldRoundIsAString(String type, String sent, String shown) {
+        ParsedSchema schema = type(type);
+        byte[] data = encode(schema, sent, false);
+        assertThat(print(schema, data, JsonView.SAFE), is(quoted(shown)));
+        assertThat(encode(schema, shown, false), is(data));
+    }
+
     @Test
     void aLongThatCannotBeAStringIsNotLeftToBeRounded() {
         ParsedSchema schema = type("['long','string',{'type':'map','values':'string'}]");

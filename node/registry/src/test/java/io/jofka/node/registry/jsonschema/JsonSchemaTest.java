@@ -28,6 +28,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class JsonSchemaTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        {type:'integer'}; N; "N"
+        {type:['integer','string']}; N; N
+        {properties:{a:{type:'integer'},s:{type:'string'}}}; {"a":N,"b":N,"s":"N"}; {"a":"N","b":N,"s":"N"}
+        {items:{properties:{a:{type:['null','number']}}}}; [{"a":1},{"a":N},{"a":-N}]; [{"a":1},{"a":"N"},{"a":"-N"}]
+        {items:[{},{type:'integer'}]}; [N,N,N]; [N,"N",N]
+        {anyOf:[{properties:{a:{type:'integer'}}},{required:['b']}]}; {"a":N}; {"a":N}
+        """)
+    void largeNumbersAreStringsWhereTheSchemaAllowsNoString(String text, String stored, String shown) {
+        byte[] data = stored.replace("N", "9007199254740993").getBytes(UTF_8);
+        JsonOut out = new JsonOut(8);
+
+        schema(text).toJson(data, 0, data.length, JsonView.SAFE, out);
+
+        assertThat(new String(out.array(), 0, out.length(), UTF_8), is(shown.replace("N", "9007199254740993")));
+        assertThat(schema(text).fromJson(out.array(), 0, out.length(), null, false), is(data));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
         {items:{properties:{'a/b':{type:'number'}}}}; [{},{'a/b':'1'}]; /1/a~1b Expected number, found string (type).
         {type:['string','null']}; 1; Expected string or null, found integer (type).
         {required:['a']}; {}; /a The property is missing (required).

@@ -16,6 +16,17 @@ public final class LargeNumbers {
 
     private LargeNumbers() {}
 
+    /** Whether a double holds this integer and both its neighbours. */
+    public static boolean isSafe(long number) {
+        return number > -(1L << 53) && number < 1L << 53;
+    }
+
+    /** Whether a decimal survives being read and posted by JavaScript. It may have any exponent. */
+    public static boolean isSafe(BigDecimal number) {
+        return number.abs().compareTo(MAX_SAFE_INTEGER) <= 0
+                && BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
+    }
+
     /** Returns valid JSON with quotes around these numbers. Without any, it is a view of the same bytes. */
     public static ByteBuffer quoted(byte[] json, int from, int to) {
         JsonOut out = null;
@@ -49,7 +60,11 @@ public final class LargeNumbers {
         return next >= '0' && next <= '9';
     }
 
-    private static boolean isRounded(String number) {
+    /** Whether JavaScript would change this valid JSON number, or could take it for another integer. */
+    public static boolean isRounded(String number) {
+        if (number.length() <= SAFE_LENGTH) {
+            return false;
+        }
         double rounded = number.length() > MAX_LENGTH ? Double.POSITIVE_INFINITY : Double.parseDouble(number);
         if (Double.isInfinite(rounded)) {
             return true;

@@ -23,7 +23,10 @@ public record JsonView(
 
     public static final JsonView PLAIN = new JsonView(null, Longs.USUAL);
 
-    /** For readers that would round large numbers, as JavaScript does. */
+    /** What readers get unless they ask for something else. */
+    public static final JsonView SAFE = new JsonView(null, Longs.SAFE);
+
+    /** For readers that want a field to have the same type whatever its size. */
     public static final JsonView LONGS_AS_STRINGS = new JsonView(null, Longs.STRINGS);
 
     /** Avro with wrapped unions and without logical types, and Protobuf with its JSON names. */
@@ -45,6 +48,8 @@ public record JsonView(
     public enum Longs {
         /** Numbers in Avro, and strings in Protobuf, as in its standard JSON. */
         USUAL,
+        /** Like {@link #USUAL}, but a number that JavaScript would round is a string if its schema says that it is a number. */
+        SAFE,
         NUMBERS,
         /** Also applies to Avro's decimals, and to those numbers of stored JSON that a double cannot hold. */
         STRINGS

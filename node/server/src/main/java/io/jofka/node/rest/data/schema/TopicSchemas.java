@@ -23,6 +23,16 @@ public interface TopicSchemas {
         return false;
     }
 
+    /** Whether the topic has a subject for its keys or values, as far as this node knows. Quick. */
+    default boolean hasSubject(String topic) {
+        return false;
+    }
+
+    /** Waits until this node knows all schemas that are registered, and returns whether it does. */
+    default boolean catchUp() {
+        return true;
+    }
+
     /** @param choices shared by the encoders of a request */
     default RecordEncoder encoder(String topic, RecordPart part, Predicate<String> mayDescribe, SchemaChoices choices) {
         return RecordEncoder.NONE;
