@@ -276,7 +276,7 @@ paths:
         - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/KeyVersion'}
         - {$ref: '#/components/parameters/ValueVersion'}
-        - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/Encode'}
         - {$ref: '#/components/parameters/Original'}
       requestBody:
         required: true
@@ -407,7 +407,7 @@ paths:
         Copies one page of the committed records that existed at the first request. Repeat the request with `cursor` until
         `atEnd` is true. It needs the right to write to the target, which may be the topic itself.
 
-        A copy has the key, value and headers of its original and a new timestamp. A typed target encodes plain JSON. If the
+        A copy has the key, value and headers of its original and a new timestamp. A target with a schema encodes plain JSON. If the
         target rejects a record, nothing of that page is stored, and the problem has its `partition` and `offset`.
 
         Unless `records` names them, it leaves out dead letters whose headers name another topic than the source and the target.
@@ -428,6 +428,7 @@ paths:
         - {$ref: '#/components/parameters/Equals'}
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/Encode'}
         - {$ref: '#/components/parameters/DryRun'}
         - {$ref: '#/components/parameters/DeadLetterOf'}
         - {$ref: '#/components/parameters/ReaderVersion'}
@@ -596,6 +597,7 @@ paths:
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {name: valueSchemaId, in: query, description: Encode the JSON body with this schema, schema: {type: integer, format: int32, minimum: 0}}
         - {name: valueMessage, in: query, description: Protobuf message of the value. Defaults to the first, schema: {type: string, minLength: 1, maxLength: 1000}}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}, x-other-content: {'*/*': {schema: {type: string, format: binary}}}}
       responses:
         '200':
@@ -627,6 +629,7 @@ paths:
         - {$ref: '#/components/parameters/ProducerSeq'}
         - {$ref: '#/components/parameters/KeyVersion'}
         - {$ref: '#/components/parameters/ValueVersion'}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody:
         required: true
         content:
@@ -2008,6 +2011,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}}}
       responses:
         '200':
@@ -3571,7 +3575,8 @@ components:
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data with the schema that its id names, if the caller may read that. schema also decodes what may be a number of eight bytes, and always says why data does not decode. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
-    Longs: {name: longs, in: query, description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
+    Encode: {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
+    Longs: {name: longs, in: query, description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON", schema: {type: string, enum: [auto, number, string], default: auto}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
@@ -4243,7 +4248,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
@@ -4508,7 +4513,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
@@ -4604,7 +4609,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:

@@ -148,11 +148,7 @@ for (const { name, versions, later, original, edit } of edits) {
     const headers = [{ name: '__connect.errors.topic', value: topic }];
     await topicWith(request, topic, versions);
     await topicWith(request, letters, []);
-    curl(
-      `${topic}/records?encode=true`,
-      '--json',
-      JSON.stringify({ records: [{ keyBase64: '/wA=', headers, ...original }] }),
-    );
+    curl(`${topic}/records`, '--json', JSON.stringify({ records: [{ keyBase64: '/wA=', headers, ...original }] }));
     await produce(request, letters, recordsOf(topic).bytes);
     for (const data of later) {
       await expect(await request.post(`${url()}/subjects/${topic}-value/versions`, { data })).toBeOK();

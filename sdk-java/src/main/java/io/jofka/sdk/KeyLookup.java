@@ -21,7 +21,7 @@ public final class KeyLookup {
     private static final String INCOMPLETE = "SEARCH_INCOMPLETE";
 
     private final String topic;
-    private final Map<String, String> parameters = new TreeMap<>(Map.of("timeoutMs", SCAN_MS));
+    private final Map<String, String> parameters = new TreeMap<>(Map.of("timeoutMs", SCAN_MS, "longs", "number"));
 
     /** @param key text, or JSON if the key has a schema and is not a string */
     public KeyLookup(String topic, String key) {

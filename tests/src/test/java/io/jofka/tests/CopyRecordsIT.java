@@ -176,7 +176,7 @@ class CopyRecordsIT {
                 containsString("offset 1 of partition 0 cannot be copied"));
         assertThat(cli.run("topic copy plain typed value.n>0").err(), containsString("The filter failed on 1 record"));
         cli.run("topic copy typed typed-too").ok();
-        assertThat(lines("typed-too", "").text(), is(json("{'n':9007199254740990}\n{'n':9007199254740992}\n")));
+        assertThat(lines("typed-too", "").text(), is(json("{'n':9007199254740990}\n{'n':'9007199254740992'}\n")));
     }
 
     @Test

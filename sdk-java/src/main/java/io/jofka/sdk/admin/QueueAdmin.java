@@ -87,7 +87,7 @@ public final class QueueAdmin {
         List<QueueRecord> records = new ArrayList<>();
         String token = null;
         do {
-            String address = path("/queues/{}/records?limit={}", queue, Math.min(PAGE, max - records.size()))
+            String address = path("/queues/{}/records?longs=number&limit={}", queue, Math.min(PAGE, max - records.size()))
                     + (state == null ? "" : path("&state={}", state))
                     + (key == null ? "" : path("&key={}", key))
                     + (reason == null ? "" : path("&reason={}", reason));

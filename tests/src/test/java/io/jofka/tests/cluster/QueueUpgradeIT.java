@@ -147,8 +147,8 @@ class QueueUpgradeIT {
     private void prepare(TestCluster cluster, String queue) {
         cluster.createTopic(queue, 1, 3, Map.of());
         var _ = send(api -> api.put("/queues/" + queue, "{\"topics\":[\"" + queue + "\"]}"));
-        states.put(produce(queue, "{'delayMs':86400000}"), "delayed");
-        states.put(produce(queue, "{'key':'gone','delayMs':86400000}"), "cancelled");
+        states.put(produce(queue, "{'value':null,'delayMs':86400000}"), "delayed");
+        states.put(produce(queue, "{'key':'gone','value':null,'delayMs':86400000}"), "cancelled");
         var _ = post("/queues/" + queue + "/discard", "{'key':'gone'}");
         var _ = send(api ->
                 api.put("/queues/" + queue + "/schedules/tick", "{\"cron\":\"* * * * * *\",\"value\":\"tick\"}"));

@@ -40,9 +40,18 @@ public record TestQueue(Rest api, String name) {
     }
 
     public void produce(int count, IntFunction<String> record) {
-        String records =
-                IntStream.range(0, count).mapToObj(record).collect(Collectors.joining(",", "{'records':[", "]}"));
+        String records = IntStream.range(0, count)
+                .mapToObj(record)
+                .map(TestQueue::withValue)
+                .collect(Collectors.joining(",", "{'records':[", "]}"));
         api.post("/topics/" + name + "/records", records.replace('\'', '"')).orFail();
+    }
+
+    /** A record that names no value gets null. */
+    private static String withValue(String record) {
+        return record.replaceAll("'headers':\\[.*]", "").matches("(?s).*['\"]value(Base64)?['\"].*")
+                ? record
+                : "{'value':null" + (record.equals("{}") ? "" : ",") + record.substring(1);
     }
 
     /** The values are numbers from 0. */

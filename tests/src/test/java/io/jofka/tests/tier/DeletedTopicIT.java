@@ -105,7 +105,7 @@ class DeletedTopicIT {
                 .send(
                         "POST",
                         "/transactions",
-                        BodyPublishers.ofString("{\"records\":[{\"topic\":\"debit\"},{\"topic\":\"credit\"}]}"),
+                        BodyPublishers.ofString("{\"records\":[{\"topic\":\"debit\",\"value\":1},{\"topic\":\"credit\",\"value\":1}]}"),
                         Map.of("Content-Type", "application/json", "Idempotency-Key", key));
     }
 

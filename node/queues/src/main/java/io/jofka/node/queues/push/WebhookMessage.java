@@ -43,7 +43,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final Pattern ATTRIBUTE = Pattern.compile("ce_[a-z0-9]+");
     private static final Set<String> TRACE = Set.of("traceparent", "tracestate");
     private static final RecordFormat FORMAT =
-            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.PLAIN, -1, false);
+            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.SAFE, -1, false);
 
     static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, RecordDecoder decoder, long nowMs) {
         PushTarget target = queue.definition().getPush();
@@ -56,7 +56,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
                     .write(delivery.topic(), partition.partition(), record);
         } else if (record.value() != null) {
             try {
-                int _ = decoder.decode(delivery.topic(), RecordPart.VALUE, record, false, JsonView.PLAIN, out);
+                int _ = decoder.decode(delivery.topic(), RecordPart.VALUE, record, false, JsonView.SAFE, out);
             } catch (InvalidValue undecodable) {
                 // The stored bytes are posted, with their own media type.
             }

@@ -40,7 +40,7 @@ public record SaveRoute(DataContext context, MetadataImages images, PartitionSer
     public void serve(ServerRequest request, ServerResponse response, String name) {
         Parameters params = Parameters.of(request);
         TopicImage topic = TopicLookup.find(images, name);
-        RecordFormat format = RecordFormat.of(params, true);
+        RecordFormat format = RecordFormat.of(params, true).withLongsAsNumbers();
         CompleteStream stream = new CompleteStream(context, response, printer(request, params, name, format));
         context.admission().tails().admit(() -> {
             if (params.has("records")) {

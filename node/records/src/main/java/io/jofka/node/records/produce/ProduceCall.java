@@ -72,7 +72,7 @@ public record ProduceCall(
                 options,
                 producer,
                 List.of(),
-                RequestEncoding.of(context, params, target, false));
+                RequestEncoding.of(context, params, target));
     }
 
     /** The same call, whose records get the trace of the request. */

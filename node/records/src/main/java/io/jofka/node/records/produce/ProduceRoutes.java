@@ -122,8 +122,8 @@ public final class ProduceRoutes {
     /** Begins a request that stores a file. It leaves the response to the caller. */
     public ChunkedProduce chunks(ServerRequest request, ServerResponse response, String topic, Parameters params) {
         TopicTarget target = topics.find(topic);
-        ProduceCall call = ProduceCall.of(context, request, response, target, -1, params, true)
-                .withEncoding(RequestEncoding.of(context, params, target, true));
+        ProduceCall call = ProduceCall.of(context, request, response, target, -1, params, true);
+        call.encoding().catchUp();
         readOriginal(call, params);
         String codec = params.choice("compression", "none", "none", "gzip", "snappy", "lz4", "zstd");
         return new ChunkedProduce(
@@ -199,7 +199,8 @@ public final class ProduceRoutes {
             TopicTarget target,
             List<CopiedRecord> copies,
             boolean dryRun) {
-        ProduceCall call = ProduceCall.of(context, request, response, target, -1, Parameters.NONE, true);
+        ProduceCall call = ProduceCall.of(context, request, response, target, -1, Parameters.NONE, true)
+                .withEncoding(new RequestEncoding(context, Parameters.of(request)));
         if (TransactionalProduce.isTransactional(call)) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "A copy cannot be part of a transaction.");
         }

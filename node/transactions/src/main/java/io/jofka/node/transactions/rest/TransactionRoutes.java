@@ -72,7 +72,7 @@ public final class TransactionRoutes {
         CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
         requests.admit(() -> {
             try (RequestBody body = RequestBody.records(request, context);
-                    RequestEncoding encoding = new RequestEncoding(context)) {
+                    RequestEncoding encoding = new RequestEncoding(context, Parameters.of(request))) {
                 if (request.headers().contains(IdempotentProduce.KEY)) {
                     produceOnce(response, IdempotentProduce.key(request), body, encoding, timeoutMs);
                 } else {
