@@ -277,7 +277,7 @@ paths:
         - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/KeyVersion'}
         - {$ref: '#/components/parameters/ValueVersion'}
-        - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/Encode'}
         - {$ref: '#/components/parameters/Original'}
       requestBody:
         required: true
@@ -408,7 +408,7 @@ paths:
         Copies one page of the committed records that existed at the first request. Repeat the request with `cursor` until
         `atEnd` is true. It needs the right to write to the target, which may be the topic itself.
 
-        A copy has the key, value and headers of its original and a new timestamp. A typed target encodes plain JSON. If the
+        A copy has the key, value and headers of its original and a new timestamp. A target with a schema encodes plain JSON. If the
         target rejects a record, nothing of that page is stored, and the problem has its `partition` and `offset`.
 
         Unless `records` names them, it leaves out dead letters whose headers name another topic than the source and the target.
@@ -430,6 +430,7 @@ paths:
         - {$ref: '#/components/parameters/Equals'}
         - {$ref: '#/components/parameters/SearchTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/Encode'}
         - {$ref: '#/components/parameters/DryRun'}
         - {$ref: '#/components/parameters/DeadLetterOf'}
         - {$ref: '#/components/parameters/ReaderVersion'}
@@ -458,7 +459,7 @@ paths:
         and an `idempotencyKey`. The same request with that `Idempotency-Key` stores the rest. Send a key of your own to
         continue after a broken connection too.
       parameters:
-        - {name: format, in: query, description: "How the file holds records. By default csv for text/csv and for parameters of tables, and otherwise lines, or values for JSON that spans lines. auto takes what the name and the content suggest", schema: {type: string, enum: [auto, lines, csv, tsv, values, json, whole]}}
+        - {name: format, in: query, description: "How the file holds records. By default (auto), the media type, the other parameters, the name and the content decide", schema: {type: string, enum: [auto, lines, csv, tsv, values, json, whole]}}
         - {name: name, in: query, description: "Name of the file, as a hint at its format", schema: {type: string, maxLength: 1000}}
         - {name: encoding, in: query, description: "Such as windows-1252. By default UTF-8, or what a byte order mark says", schema: {type: string, maxLength: 64}}
         - {name: keySeparator, in: query, description: "Separates the key from the value in each line", schema: {type: string, maxLength: 1000}}
@@ -475,7 +476,8 @@ paths:
         - {name: timeZone, in: query, description: "The zone of times without an offset, such as UTC or Europe/Berlin", schema: {type: string, maxLength: 64}}
         - {name: key, in: query, description: "Key for records that have none", schema: {type: string, maxLength: 65536}}
         - {name: partition, in: query, description: "Partition of all records", schema: {type: integer, format: int32, minimum: 0}}
-        - {name: repartition, in: query, description: "Let the keys of a dump choose their partitions", schema: {type: boolean}}
+        - {name: repartition, in: query, description: "Whether the keys of saved records choose their partitions. By default they do, unless the file shows that their topic had as many partitions", schema: {type: boolean}}
+        - {name: acceptDoubtful, in: query, description: "Load what looks damaged or like no record, such as short rows, totals, rounded ids, a table without rows, or a dump that ends early", schema: {type: boolean}}
         - {name: header, in: query, description: "NAME=VALUE adds a header to all records", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
         - {name: tombstones, in: query, description: "Store empty values as tombstones", schema: {type: boolean}}
         - {name: valueSchemaId, in: query, description: "Encode the values with this schema", schema: {type: integer, format: int32, minimum: 0}}
@@ -510,7 +512,7 @@ paths:
       parameters:
         - {name: type, in: query, description: "By default CSV, or what Accept asks for", schema: {type: string, enum: [csv, json]}}
         - {name: raw, in: query, description: "Save the stored bytes, as a dump that loads again", schema: {type: boolean, default: false}}
-        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers and _topic", schema: {type: string, maxLength: 8192}}
+        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers, _partitionCount, _keySchema, _valueSchema and _topic. By default all of these but _topic, which load as the same records", schema: {type: string, maxLength: 8192}}
         - {name: heading, in: query, description: "Whether CSV has a row with the names of its columns", schema: {type: boolean}}
         - {name: spreadsheet, in: query, description: "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text", schema: {type: boolean}}
         - {name: records, in: query, description: "Save these records instead of a search, as PARTITION:OFFSET or PARTITION:FIRST-LAST, separated by commas", schema: {type: string, maxLength: 8192}}
@@ -598,6 +600,7 @@ paths:
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {name: valueSchemaId, in: query, description: Encode the JSON body with this schema, schema: {type: integer, format: int32, minimum: 0}}
         - {name: valueMessage, in: query, description: Protobuf message of the value. Defaults to the first, schema: {type: string, minLength: 1, maxLength: 1000}}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}, x-other-content: {'*/*': {schema: {type: string, format: binary}}}}
       responses:
         '200':
@@ -628,6 +631,7 @@ paths:
         - {$ref: '#/components/parameters/ProducerSeq'}
         - {$ref: '#/components/parameters/KeyVersion'}
         - {$ref: '#/components/parameters/ValueVersion'}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody:
         required: true
         content:
@@ -2009,6 +2013,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/Encode'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}}}
       responses:
         '200':
@@ -3573,7 +3578,8 @@ components:
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data with the schema that its id names, if the caller may read that. schema also decodes what may be a number of eight bytes, and always says why data does not decode. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
-    Longs: {name: longs, in: query, description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
+    Encode: {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
+    Longs: {name: longs, in: query, description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON", schema: {type: string, enum: [auto, number, string], default: auto}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
@@ -3949,12 +3955,14 @@ components:
     RecordInput:
       type: object
       description: |
-        A string key or value is stored as UTF-8 text, any other JSON exactly as sent. If absent, it is null.
+        A string key or value is stored as UTF-8 text, any other JSON exactly as sent. A record needs `value`, `valueBase64`
+        or `tombstone`.
       properties:
         key: {description: A string or any other JSON}
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: "True for a record without a value, which deletes its key in a compacted topic"}
         keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
         valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}
@@ -4060,12 +4068,16 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON. null for a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
         valueSchemaId: {type: integer, format: int32, description: Schema with which the value was decoded}
         valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
         valueError: {type: string, description: Why the value could not be decoded}
+        keySchemaGuid: {type: string, description: "In a saved file, what identifies the schema of the key in all clusters"}
+        valueSchemaGuid: {type: string, description: The same for the value}
+        partitionCount: {type: integer, format: int32, description: "In a saved file, the partitions that the topic had. Present if the record has a key"}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         origin: {$ref: '#/components/schemas/DeadLetterOrigin'}
         valueTruncated: {type: boolean, description: Whether the value was truncated to maxValueBytes}
@@ -4244,7 +4256,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
@@ -4509,7 +4521,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
@@ -4605,7 +4617,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:
@@ -4626,6 +4638,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
@@ -4673,6 +4686,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: True if the record has no value}
         keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
         keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
         keyError: {type: string, description: Why the key could not be decoded}
@@ -5676,6 +5690,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        tombstone: {type: boolean, description: "True for a record without a value, which deletes its key in a compacted topic"}
         keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, the node selects a version of its subject by default"}
         keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
         valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, the node selects a version of its subject by default"}

@@ -37,7 +37,9 @@ record TypedRequest(TopicSchemas schemas, JsonEncoding encoding) {
                     record.timestamp() == null ? null : record.timestamp().toEpochMilli());
             putPart(members, "key", record.key(), record.headers(), pointer);
             putPart(members, "value", record.value(), record.headers(), pointer);
-            if (members.containsKey("value")) {
+            if (record.value() == null) {
+                members.put("value", "null");
+            } else if (members.containsKey("value")) {
                 put(members, "valueSchemaId", encoding.schemaId());
                 put(members, "valueMessage", encoding.message());
             }
@@ -79,7 +81,7 @@ record TypedRequest(TopicSchemas schemas, JsonEncoding encoding) {
         }
         boolean isKey = part.equals("key");
         TopicSchema schema = isKey ? schemas.key() : schemas.value();
-        boolean isTyped = !schema.validation().equals("off") || (!isKey && encoding.schemaId() != null);
+        boolean isTyped = !schema.validation().equals("off") || schema.id() != null || (!isKey && encoding.schemaId() != null);
         if (!isTyped || encoding.input() == JsonEncoding.Input.STORED || namesSchema(part, bytes, headers)) {
             put(members, part + "Base64", Base64.getEncoder().encodeToString(bytes));
             return;

@@ -5,7 +5,6 @@ import com.google.common.hash.Hashing;
 import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.json.JsonText;
 import io.jofka.api.json.Utf8;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.Deliveries;
@@ -14,6 +13,7 @@ import io.jofka.node.queues.coordinator.ScheduledRecords;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.records.read.TypeHeaders;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -43,7 +43,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final Pattern ATTRIBUTE = Pattern.compile("ce_[a-z0-9]+");
     private static final Set<String> TRACE = Set.of("traceparent", "tracestate");
     private static final RecordFormat FORMAT =
-            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.PLAIN, -1, false);
+            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.SAFE, -1, false);
 
     static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, RecordDecoder decoder, long nowMs) {
         PushTarget target = queue.definition().getPush();
@@ -56,7 +56,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
                     .write(delivery.topic(), partition.partition(), record);
         } else if (record.value() != null) {
             try {
-                int _ = decoder.decode(delivery.topic(), RecordPart.VALUE, record, false, JsonView.PLAIN, out);
+                int _ = decoder.decode(delivery.topic(), RecordPart.VALUE, record, false, JsonView.SAFE, out);
             } catch (InvalidValue undecodable) {
                 // The stored bytes are posted, with their own media type.
             }
@@ -143,7 +143,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         }
     }
 
-    /** That of the record's header {@code content-type}, or else what the value looks like. */
+    /** That of the record's header {@code content-type}, or else what a read takes the value for. */
     private static String mediaType(LogRecord record, ByteBuffer value) {
         for (RecordHeader header : record.headers()) {
             ByteBuffer text = header.value();
@@ -155,11 +155,11 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
                 }
             }
         }
-        byte[] bytes = new byte[value.remaining()];
-        value.get(value.position(), bytes);
-        if (JsonText.isJson(bytes, 0, bytes.length, MAX_DEPTH)) {
+        if (TypeHeaders.isJson(RecordPart.VALUE, value, record.headers(), MAX_DEPTH)) {
             return MediaTypes.JSON;
         }
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
         return Utf8.isValid(bytes, 0, bytes.length) ? "text/plain; charset=utf-8" : "application/octet-stream";
     }
 }

@@ -30,6 +30,9 @@ public final class PartInput {
     Form form = Form.BYTES;
     int schemaId;
 
+    /** Whether it is a member of a posted record, so that reads must return its JSON type. */
+    boolean isPosted;
+
     @Nullable
     String message;
 
@@ -43,6 +46,7 @@ public final class PartInput {
 
     void clear() {
         form = Form.BYTES;
+        isPosted = false;
         schemaId = RecordEncoder.DEFAULT_SCHEMA;
         message = null;
         pointer = null;
@@ -64,6 +68,14 @@ public final class PartInput {
         } else {
             form = JsonText.isObjectOrArray(bytes, 0, bytes.length, maxJsonDepth) ? Form.JSON : Form.TEXT;
         }
+    }
+
+    /** Whether a string is data that begins with its schema id, as a read with {@code format=text} returns it. */
+    boolean isEncodedText(ByteBuffer given) {
+        return form == Form.STRING
+                && !namesSchema()
+                && given.remaining() > Integer.BYTES
+                && given.get(given.position()) == 0;
     }
 
     /** What was given, as JSON. */

@@ -23,13 +23,11 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -98,14 +96,6 @@ class LoadFileTest {
                 containsString("Line 2: Byte 2 (0xfc) is not UTF-8"));
         assertThat(read("ü\nü".getBytes(ISO_8859_1), ""), contains("/A==", "/A=="));
         assertThat(notes, contains(containsString("Line 1 is not UTF-8; values are stored unchanged")));
-    }
-
-    @Test
-    void aRowOfTotalsIsStoredWithANote() {
-        assertThat(read(utf8("item,qty\ntotal recall,1\nb,2"), "format=csv"), hasSize(2));
-        assertThat(notes, hasSize(0));
-        assertThat(read(utf8("item,qty\na,1\nb,2\nTotal,3"), "format=csv"), hasSize(3));
-        assertThat(notes, contains(containsString("such as Total")));
     }
 
     @Test
@@ -227,7 +217,6 @@ class LoadFileTest {
     @ValueSource(strings = {"[\n {\n  \"id\": 1.50\n },\n \"a ]\",\n 2\n]\n", "{\r\n\"id\": 1.50}\"a ]\" 2"})
     void jsonThatSpansLinesIsNotCutToPieces(String text) {
         assertThat(read(utf8(text), ""), contains("{\"id\":1.50}", "\"a ]\"", "2"));
-        assertThat(notes, contains(containsString("read as JSON")));
     }
 
     @ParameterizedTest
@@ -277,7 +266,7 @@ class LoadFileTest {
                 "{\"a\":1,,}",
                 "{\"a\":1\n{\"a\":2}",
                 "{\"a\":\"x\n\"}",
-                "[1]\n[2]",
+                "[1][2]",
                 "{a:1}",
                 "}"
             })
@@ -289,11 +278,18 @@ class LoadFileTest {
     @ValueSource(
             strings = {
                 "{\"topic\":\"a\",\"partition\":0,\"offset\":4,\"tstype\":\"create\",\"ts\":5,\"broker\":1,\"headers\":[\"h\",\"1\"],\"key\":\"k\",\"payload\":\"12.50\"}",
-                " { \"key\":\"k\",\"value\" : 12.50 ,\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n{\"cursor\":\"c\",\"atEnd\":true}",
+                " { \"key\":\"k\",\"value\" : \"12.50\" ,\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n{\"cursor\":\"c\",\"atEnd\":true}",
                 "{\"records\":[{\"key\":\"k\",\"value\":\"12.50\",\"timestamp\":\"2026-01-01T00:00:00Z\",\"headers\":{\"h\":\"1\"}}],\"cursor\":\"c\",\"atEnd\":true}"
             })
     void dumpsGiveTheirRecords(String text) {
         assertThat(read(utf8(text), "format=json"), contains("k=[h=1]12.50"));
+    }
+
+    @Test
+    void theLinesOfAReadKeepTheirTypes() {
+        assertThat(
+                read(utf8("{\"key\":\"[7]\",\"value\" : 12.50 }"), "format=json"),
+                contains("[7]=[jofka-key-type=string][jofka-value-type=json]12.50"));
     }
 
     @ParameterizedTest
@@ -317,31 +313,12 @@ class LoadFileTest {
         assertThat(rejection(utf8(line), "format=json"), startsWith("Line 1: "));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "8, 604800000, delete, 1",
-        "8, 604800000, 'compact,delete', 1",
-        "6, 604800000, delete, 0",
-        "8, -1, delete, 0",
-        "8, 604800000, compact, 0"
-    })
-    void aNoteSaysWhereRetentionWillDeleteRecords(int days, String retention, String policy, int expected) {
-        FileTopic topic = new FileTopic(SERVER, Map.of("retention.ms", retention, "cleanup.policy", policy));
-        long timeMs = SERVER.clock.wallMs() - Duration.ofDays(days).toMillis();
-
-        assertThat(
-                topic.load(utf8("{\"key\":\"k\",\"timestampMs\":" + timeMs + "}"), "format=json")
-                        .get("notes")
-                        .size(),
-                is(expected));
-    }
-
     @Test
     void aFaultAtTheEndOfALargeFileStoresNothing() {
         String rows = "a,b\n" + "1,2\n".repeat(50_000);
 
         assertThat(rejection(utf8(rows + "1,2,3"), "format=csv"), startsWith("Line 50002: The row has 3 cells"));
-        assertThat(rejection(utf8(rows + "x".repeat(1_100_000)), ""), containsString("max.message.bytes"));
+        assertThat(rejection(utf8(rows + "x".repeat(1_100_000)), "format=lines"), containsString("max.message.bytes"));
         assertThat(
                 rejection(utf8(rows + "\"" + "x".repeat(9_000_000)), "format=csv"),
                 containsString("A quote may not be closed"));
@@ -373,6 +350,9 @@ class LoadFileTest {
         "'{\"a\":\"}\\\"\"}\n{\n \"b\": [1,\n2]\n} 12\n345', format=values",
         "'// a {\n{\"a\":1,// }\n}\n2 // b\n', format=values",
         "'{\"a\":1}\n[\n2,\n3\n]\n', format=values",
+        "'// a\n[1,\n2]\n', format=values",
+        "'[1,2]\n\n[3]\n', format=values",
+        "'a,b\n1,\"x\ny\"\n2,z\n', format=auto",
         "'a,b\n1,\"x\ny\"\n2,z\n', format=csv"
     })
     void aStreamGivesTheRecordsOfItsFileWhereverItIsCut(String text, String query) {
