@@ -81,7 +81,8 @@ record TypedRequest(TopicSchemas schemas, JsonEncoding encoding) {
         }
         boolean isKey = part.equals("key");
         TopicSchema schema = isKey ? schemas.key() : schemas.value();
-        boolean isTyped = !schema.validation().equals("off") || schema.id() != null || (!isKey && encoding.schemaId() != null);
+        boolean isTyped =
+                !schema.validation().equals("off") || schema.id() != null || (!isKey && encoding.schemaId() != null);
         if (!isTyped || encoding.input() == JsonEncoding.Input.STORED || namesSchema(part, bytes, headers)) {
             put(members, part + "Base64", Base64.getEncoder().encodeToString(bytes));
             return;

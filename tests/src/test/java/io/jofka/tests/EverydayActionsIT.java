@@ -243,7 +243,8 @@ class EverydayActionsIT {
                 .asText();
         api.post(
                         "/topics/held/partitions/0/records",
-                        json("{'records':[{'value':null,'timestampMs':" + (System.currentTimeMillis() - HOUR_MS) + "}]}")
+                        json("{'records':[{'value':null,'timestampMs':" + (System.currentTimeMillis() - HOUR_MS)
+                                        + "}]}")
                                 .getBytes(StandardCharsets.UTF_8),
                         Map.of("Content-Type", "application/json", "Jofka-Transaction", cursor))
                 .orFail();

@@ -87,10 +87,11 @@ public final class QueueAdmin {
         List<QueueRecord> records = new ArrayList<>();
         String token = null;
         do {
-            String address = path("/queues/{}/records?longs=number&limit={}", queue, Math.min(PAGE, max - records.size()))
-                    + (state == null ? "" : path("&state={}", state))
-                    + (key == null ? "" : path("&key={}", key))
-                    + (reason == null ? "" : path("&reason={}", reason));
+            String address =
+                    path("/queues/{}/records?longs=number&limit={}", queue, Math.min(PAGE, max - records.size()))
+                            + (state == null ? "" : path("&state={}", state))
+                            + (key == null ? "" : path("&key={}", key))
+                            + (reason == null ? "" : path("&reason={}", reason));
             QueueRecordPage page =
                     calls.get(QueueRecordPage.class, token == null ? address : address + path("&pageToken={}", token));
             records.addAll(page.records());

@@ -102,8 +102,9 @@ final class TypedLoad {
         Language avro = LANGUAGES.getFirst();
         String body = avro.body(POSTED_RECORDS);
         Consumer<String> turn = topic -> IntStream.range(0, POSTS / TURNS)
-                .forEach(_ ->
-                        node.api().post("/topics/" + topic + "/records?encode=false", body).orFail());
+                .forEach(_ -> node.api()
+                        .post("/topics/" + topic + "/records?encode=false", body)
+                        .orFail());
         repeat.accept(
                 () -> compare(avro, List.of("off", "full"), "rest_produce", avro.type(), POSTS * POSTED_RECORDS, turn));
     }

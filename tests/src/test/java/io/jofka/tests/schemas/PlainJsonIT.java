@@ -92,7 +92,10 @@ class PlainJsonIT {
         TypedTopic topic = TypedTopic.create(node.api(), "renamed", 1, "'schema.key':'full'");
         topic.register("-key", order(""));
         topic.register("-key", order(",{'name':'c','type':'int','default':1}").replace("'n'", "'m','aliases':['n']"));
-        topic.produce("{'key':{'n':1},'value':null}", "{'key':{'m':1},'value':null}", "{'key':{'m':1,'c':2},'value':null}")
+        topic.produce(
+                        "{'key':{'n':1},'value':null}",
+                        "{'key':{'m':1},'value':null}",
+                        "{'key':{'m':1,'c':2},'value':null}")
                 .orFail();
         assertThat(found(topic, "keyEquals", "{\"n\":1}"), contains("0", "1"));
         assertThat(found(topic, "keyEquals", "{\"m\":1,\"c\":1}"), contains("0", "1"));

@@ -126,9 +126,7 @@ class TypedReadersIT {
         String fetch = "{'positions':[{'topic':'longs','partition':0,'offset':0}]}";
         assertThat(topic.send("POST", "/records/fetch", fetch).text(), hasRecord);
         assertThat(
-                topic.send("POST", "/queues/longs/receive", "{'waitMs':20000}")
-                        .text(),
-                hasRecord);
+                topic.send("POST", "/queues/longs/receive", "{'waitMs':20000}").text(), hasRecord);
 
         String member = "/groups/exact/members/m";
         JsonNode[] last = {
@@ -202,7 +200,9 @@ class TypedReadersIT {
             topic.send("POST", "/transactions" + query, body).orFail();
             source.post("/records/copy" + query, "{'target':'subject-only'}").orFail();
         }
-        topic.produce("{'valueBase64':'" + encoded + "'}", "{'value':" + text(topic.read("&format=text").at("/0/value")) + "}")
+        topic.produce(
+                        "{'valueBase64':'" + encoded + "'}",
+                        "{'value':" + text(topic.read("&format=text").at("/0/value")) + "}")
                 .orFail();
 
         List<String> expected = new ArrayList<>(Collections.nCopies(12, encoded));

@@ -74,7 +74,10 @@ class TypedRestIT {
         int key = topic.register("-key", "'string'");
         int first = topic.register("-value", order(""));
         int second = topic.register("-value", order(",{'name':'s','type':'string','default':'x'}"));
-        topic.produce("{'key':'\\u00e9\\n','value':{'n':1}}", "{'value':{'n':2},'valueSchemaId':" + first + "}", "{'value':null}")
+        topic.produce(
+                        "{'key':'\\u00e9\\n','value':{'n':1}}",
+                        "{'value':{'n':2},'valueSchemaId':" + first + "}",
+                        "{'value':null}")
                 .orFail();
         topic.post("/records?coerce=true", body("{'value':{'n':'3','s':'4'}}")).orFail();
         assertThat(
@@ -153,10 +156,12 @@ class TypedRestIT {
         int foreign = topic.register("-other", "'int'");
         String number =
                 base64(ByteBuffer.allocate(Long.BYTES).putLong((long) own << 24).array());
-        topic.post("/records?encode=false", body(
-                        "{'keyBase64':'" + number + "','value':{'x':1}}",
-                        "{'value':{'n':1},'valueSchemaId':" + own + "}",
-                        "{'value':7,'valueSchemaId':" + foreign + "}"))
+        topic.post(
+                        "/records?encode=false",
+                        body(
+                                "{'keyBase64':'" + number + "','value':{'x':1}}",
+                                "{'value':{'n':1},'valueSchemaId':" + own + "}",
+                                "{'value':7,'valueSchemaId':" + foreign + "}"))
                 .orFail();
         assertThat(topic.column("valueSchemaId"), contains("", "" + own, "" + foreign));
         assertThat(text(topic.read("&format=schema").at("/2/value")), is("7"));

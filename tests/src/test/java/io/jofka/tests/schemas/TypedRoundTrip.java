@@ -55,8 +55,9 @@ final class TypedRoundTrip {
 
     /** The records without their null members, and with each number as a double has it. */
     static String[] throughJavaScript(JsonNode records) {
-        records.forEach(record ->
-                ((ObjectNode) record).properties().removeIf(member -> member.getValue().isNull()));
+        records.forEach(record -> ((ObjectNode) record)
+                .properties()
+                .removeIf(member -> member.getValue().isNull()));
         return records.valueStream().map(TypedRoundTrip::rounded).toArray(String[]::new);
     }
 

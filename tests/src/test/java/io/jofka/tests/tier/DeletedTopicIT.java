@@ -105,7 +105,8 @@ class DeletedTopicIT {
                 .send(
                         "POST",
                         "/transactions",
-                        BodyPublishers.ofString("{\"records\":[{\"topic\":\"debit\",\"value\":1},{\"topic\":\"credit\",\"value\":1}]}"),
+                        BodyPublishers.ofString(
+                                "{\"records\":[{\"topic\":\"debit\",\"value\":1},{\"topic\":\"credit\",\"value\":1}]}"),
                         Map.of("Content-Type", "application/json", "Idempotency-Key", key));
     }
 

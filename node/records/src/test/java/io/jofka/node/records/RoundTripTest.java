@@ -186,13 +186,15 @@ class RoundTripTest {
 
     /** As generated clients send them. */
     private static JsonNode withoutNulls(JsonNode records) {
-        records.forEach(record -> ((ObjectNode) record).properties().removeIf(member -> member.getValue()
-                .isNull()));
+        records.forEach(record -> ((ObjectNode) record)
+                .properties()
+                .removeIf(member -> member.getValue().isNull()));
         return records;
     }
 
     private static JsonNode withoutTypes(JsonNode record) {
-        return record.<ObjectNode>deepCopy().set("headers", MAPPER.createArrayNode().addAll(ownHeaders(record)));
+        return record.<ObjectNode>deepCopy()
+                .set("headers", MAPPER.createArrayNode().addAll(ownHeaders(record)));
     }
 
     /** JSON.stringify writes this for an emoji that a slice has cut in half. */

@@ -187,6 +187,9 @@ class NdjsonProduceTest {
         assertThat(
                 server.post("/topics/rules/records", body, TYPE).body(),
                 stringContainsInOrder(
-                        "must have a key", "message.timestamp.after.max.ms", "needs value", "\"stored\":2,\"failed\":3"));
+                        "must have a key",
+                        "message.timestamp.after.max.ms",
+                        "needs value",
+                        "\"stored\":2,\"failed\":3"));
     }
 }

@@ -54,7 +54,9 @@ final class PlainJsonEncoder implements RecordEncoder {
         this.check = new PartCheck(lookup, rule, () -> choices.catchUp(lookup::catchUp));
         this.isTyped = choices.isRetry()
                 ? choices.get(choiceName()).isPresent()
-                : rule.isTyped() || (choices.usesSubjects() && lookup.subjects(rule).newest.isPresent());
+                : rule.isTyped()
+                        || (choices.usesSubjects()
+                                && lookup.subjects(rule).newest.isPresent());
         if (isTyped) {
             choices.put(choiceName(), DEFAULT_SCHEMA);
         }
