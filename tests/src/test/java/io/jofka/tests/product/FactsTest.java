@@ -63,6 +63,28 @@ class FactsTest {
     }
 
     @Test
+    void retentionCountsFromTheWriteOrTheRestore() {
+        var old = new RecordFacts("old", "k", "v", calendar.millis() - 30 * DAY_MS, TransactionFacts.none());
+        topic.send(old);
+        topic.acknowledge(old, 0, 0);
+        TopicFacts backup = topic.copy("a");
+        assertBreaks(Rule.LOST, () -> topic.checkComplete(List.of(), _ -> true));
+        calendar.advance(Duration.ofDays(2));
+        assertBreaks(Rule.LOST, () -> backup.restoredAs("b").checkComplete(List.of(), _ -> true));
+    }
+
+    @Test
+    void aRecordOfABusyTopicIsDueUnlessACrashHasRenewedIt() {
+        RecordFacts first = store("k1");
+        calendar.advance(Duration.ofHours(20));
+        RecordFacts second = store("k2");
+        calendar.advance(Duration.ofHours(20));
+        assertThat(topic.isDue(first, 0), is(true));
+        assertThat(topic.isDue(second, 0), is(false));
+        assertThat(topic.isDue(first, calendar.millis()), is(false));
+    }
+
+    @Test
     void aRecordHasOneOffset() {
         RecordFacts record = store("k");
         assertBreaks(Rule.ONCE, () -> topic.observe(seen(record, 1)));
@@ -94,6 +116,17 @@ class FactsTest {
         receive(record);
         group.commit(Certainty.CERTAIN);
         group.leave();
+        assertBreaks(Rule.REPEATED, () -> receive(record));
+    }
+
+    @Test
+    void anIdleGroupRepeatsNothing() {
+        topic.configure(new TopicFacts.Cleanup(true, -1, false, false));
+        RecordFacts record = store("k");
+        receive(record);
+        group.commit(Certainty.CERTAIN);
+        group.leave();
+        calendar.advance(Duration.ofDays(30));
         assertBreaks(Rule.REPEATED, () -> receive(record));
     }
 

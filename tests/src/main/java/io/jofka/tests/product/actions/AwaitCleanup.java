@@ -27,7 +27,7 @@ final class AwaitCleanup extends Action {
                 world.site().eventually(Rule.CLEANUP, () -> topic.name() + " still has " + due, () -> {
                     due.clear();
                     RestReads.all(world, topic, "").stream()
-                            .filter(topic::isDue)
+                            .filter(record -> topic.isDue(record, world.site().recoveredMs()))
                             .forEach(due::add);
                     return due.isEmpty();
                 });

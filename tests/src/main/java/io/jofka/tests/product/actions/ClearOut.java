@@ -2,6 +2,7 @@ package io.jofka.tests.product.actions;
 
 import io.jofka.tests.product.clients.Batch;
 import io.jofka.tests.product.clients.DailySchedule;
+import io.jofka.tests.product.clients.MovingApplication;
 import io.jofka.tests.product.clients.RestMember;
 import io.jofka.tests.product.clients.TransactionOwner;
 import io.jofka.tests.product.clients.TypedProducers;
@@ -59,7 +60,12 @@ final class ClearOut extends Action {
             site.eventually(
                     Rule.CLEANUP,
                     () -> path + " still has " + world.api().get(path),
-                    () -> world.api().get(path).path("items").isEmpty());
+                    // the input of this group is kept for ever, and so are its offsets
+                    () -> world.api()
+                            .get(path)
+                            .path("items")
+                            .valueStream()
+                            .allMatch(item -> item.path("name").asText().equals(MovingApplication.GROUP)));
         }
         awaitNearlyEmpty(site, site::storedObjects, keptBytes + MAX_BYTES_OF_THE_STORE);
         site.members()

@@ -2,21 +2,20 @@ package io.jofka.tests.product.actions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.clients.PlainTopics;
-import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
+import io.jofka.tests.product.standby.CopiedQueues;
 import io.jofka.tests.product.standby.FormerSite;
 import io.jofka.tests.product.standby.SiteLink;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * The active site is killed or cut off, with open transactions, and the clients start at the other one. The link has caught up once,
- * and then is paused, races with the last records and commits, or has just seen that the topic {@code a} was made again.
+ * and then is paused, races with the last records, commits and jobs, or has just seen that the topic {@code a} was made again.
  */
 final class FailOver extends LinkAction {
     private static final String REMADE = "a";
@@ -30,8 +29,9 @@ final class FailOver extends LinkAction {
 
     @Override
     void run(World world, Step step, SiteLink link) {
-        List<QueueFacts> queues = stopJobsAndMembers(world);
+        stopJobsAndMembers(world, link);
         link.catchUp();
+        CopiedQueues queues = CopiedQueues.await(world, link);
         Runnable lossOfCommits = world.model().group("early").lossOfLaterCommits();
         boolean isRemade =
                 step.is("behind", "remade") && world.model().topic(REMADE).isPresent();
@@ -65,7 +65,8 @@ final class FailOver extends LinkAction {
         }
         lossOfCommits.run();
         FormerSite.leave(world, link, true, mayLackRights);
-        checkNoJobRunsAgain(world, link, queues);
+        queues.loseLaterOutcomes();
+        checkQueues(world);
     }
 
     /** The copy has the records of the deleted topic, and none of its successor. */

@@ -2,7 +2,6 @@ package io.jofka.tests.product.actions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.plan.Step;
-import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
 import java.util.List;
@@ -33,10 +32,6 @@ final class Grow extends Action {
                     .toList();
             Move.begin(world, moves);
             site.settle();
-            Map<String, Object> configs = Map.of("configs", Map.of("min.insync.replicas", 2));
-            world.api()
-                    .change(Request.patch("/topics/" + name + "/configs", configs))
-                    .orFail();
         }
         world.model().noteChange();
         site.repeatUntil(

@@ -51,7 +51,7 @@ final class Restore extends Action {
         }
         boolean isCopy = world.model().topic(name).isPresent();
         TopicFacts topic =
-                Objects.requireNonNull(backup.topics().get(name)).copy(isCopy ? "copy-" + world.nextId() : name);
+                Objects.requireNonNull(backup.topics().get(name)).restoredAs(isCopy ? "copy-" + world.nextId() : name);
         restore(world, backup, name, topic.name());
         topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);
         if (isCopy) {

@@ -16,9 +16,7 @@ final class WipeDisk extends Action {
         Site site = world.site();
         if (site.members().size() > 1) {
             site.settle();
-            int node = site.node(step.text("node"));
-            site.kill(node);
-            site.cluster().wipe(node);
+            site.wipe(site.node(step.text("node")));
         }
     }
 }

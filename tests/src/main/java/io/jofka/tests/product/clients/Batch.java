@@ -32,7 +32,7 @@ public record Batch(String topicName, Optional<TopicFacts> topic, int partition,
             Parameter.optional("keys", "k1", "k1", "k2", "k1,k2,k3", "k1,k4,k5,k1", "none", "none,none,none")
                     .or(new Parameter.Form("none(,none)*|k\\d(,k\\d)*", "a list of either k0 to k9 or none")),
             Parameter.optional("value", "small", "small", "small", "small", "small", "small", "tombstone", "large"),
-            Parameter.optional("age", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "0d", "30d")
+            Parameter.optional("age", "0d", "0d", "0d", "0d", "0d", "0d", "30d", "9999d")
                     .or(Parameter.DURATION),
             Parameter.PARTITION);
 
@@ -77,7 +77,11 @@ public record Batch(String topicName, Optional<TopicFacts> topic, int partition,
                     ObjectNode json = Rest.JSON.createObjectNode();
                     json.put("topic", topicName).put("key", record.key()).put("timestampMs", record.timestampMs());
                     json.putArray("headers").addObject().put("name", "id").put("value", record.id());
-                    return json.put("value", record.value());
+                    // generated clients cannot send null
+                    boolean isGenerated = record.id().hashCode() % 2 == 0;
+                    return record.value() == null && isGenerated
+                            ? json.put("tombstone", true)
+                            : json.put("value", record.value());
                 })
                 .toList();
     }
@@ -96,7 +100,8 @@ public record Batch(String topicName, Optional<TopicFacts> topic, int partition,
     public void note(Response response, int first) {
         for (int i = 0; i < records.size(); i++) {
             JsonNode result = response.json().path("results").path(first + i);
-            JsonNode problem = response.isOk() ? result.path("problem") : response.json();
+            JsonNode problem = result.has("problem") ? result.path("problem") : response.json();
+            Rule.ANSWER.check(result.has("offset") || !response.isOk(), () -> "a record is missing in " + response);
             if (result.has("offset")) {
                 acknowledge(
                         i,

@@ -7,12 +7,9 @@ import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -26,16 +23,11 @@ public final class MovingApplication {
     public static final String INPUT = "input";
     public static final String RESULTS = "results";
 
-    /** An hour less than the time for which an empty group keeps its offsets. */
-    private static final Duration KEPT = Duration.ofDays(7).minusHours(1);
-
     private final World world;
     private final TopicFacts input;
     private final TopicFacts results;
     private final Map<Integer, Long> committed = new TreeMap<>();
-    private final Set<Integer> mayHaveExpired = new HashSet<>();
     private Site home;
-    private long lastRunMs;
 
     private MovingApplication(World world) {
         this.world = world;
@@ -78,7 +70,6 @@ public final class MovingApplication {
                 return records;
             });
             seen.forEach(this::receive);
-            lastRunMs = world.calendar().millis();
             PlainTopics.post(world, results, 0, Rule.MOVED);
             home.repeatUntil(
                     () -> "the application stays in its group",
@@ -92,16 +83,11 @@ public final class MovingApplication {
     private void receive(SeenRecord seen) {
         RecordFacts record = input.observe(seen);
         long next = committed.getOrDefault(record.partition(), 0L);
-        boolean startsOver = mayHaveExpired.remove(record.partition()) && record.offset() == 0;
-        Rule.MOVED.check(
-                record.offset() == next || startsOver, () -> "it has got " + record + " instead of offset " + next);
+        Rule.MOVED.check(record.offset() == next, () -> "it has got " + record + " instead of offset " + next);
         committed.put(record.partition(), record.offset() + 1);
     }
 
     private void checkOffsets() {
-        if (world.calendar().millis() - lastRunMs > KEPT.toMillis()) {
-            mayHaveExpired.addAll(committed.keySet());
-        }
         Map<Integer, Long> stored = new TreeMap<>();
         home.api()
                 .send(Request.get("/groups/" + GROUP + "/offsets"))
@@ -110,7 +96,7 @@ public final class MovingApplication {
                 .forEach(one -> stored.put(
                         one.path("partition").asInt(), one.path("offset").asLong()));
         committed.forEach((partition, offset) -> Rule.MOVED.check(
-                offset.equals(stored.get(partition)) || mayHaveExpired.contains(partition),
+                offset.equals(stored.get(partition)),
                 () -> "it has committed " + committed + ", but the " + home.name() + " site has " + stored));
     }
 

@@ -3,6 +3,7 @@ package io.jofka.tests.product.clients;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.model.Certainty;
 import io.jofka.tests.product.model.ReaderFacts;
+import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.site.Response;
@@ -15,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** The one REST member of a group. The group {@code late} starts at the latest offset, any other at the earliest. */
 public final class RestMember {
     private static final int SESSION_MS = 1_800_000;
+    private static final String NAME = "member";
+    private static final String FENCED = "unknown-member-id|fenced-member-epoch";
 
     private final World world;
     private final String group;
     private final ReaderFacts facts;
     private List<String> topics = List.of();
-    private String name = "";
+
     private @Nullable String cursor;
 
     private RestMember(World world, String group) {
@@ -47,7 +50,7 @@ public final class RestMember {
     }
 
     private String path() {
-        return "/groups/" + group + "/members/" + name;
+        return "/groups/" + group + "/members/" + NAME;
     }
 
     /** Replaces the member, unless it has this subscription. */
@@ -57,21 +60,36 @@ public final class RestMember {
         }
         leave();
         topics = names;
-        name = "member";
+        join();
+    }
+
+    /** A second process joins with the name of the member. The first one can then neither read nor commit. */
+    public void replace() {
+        String old = cursor();
+        facts.leave();
+        join();
+        for (String operation : List.of("/poll", "/commit")) {
+            Response response = world.api().send(Request.post(path() + operation, Map.of("cursor", old)));
+            Rule.REPEATED.check(!response.isOk(), () -> "two processes have one member name: " + response);
+            response.expect(false, FENCED);
+        }
+    }
+
+    private void join() {
         existingTopics().forEach(topic -> RestReads.awaitEndedTransactions(world, topic));
         KafkaClients.awaitMetadata(world);
         Request join = Request.put(
                 path(),
                 Map.of(
                         "topics",
-                        names,
+                        topics,
                         "sessionTimeoutMs",
                         SESSION_MS,
                         "autoOffsetReset",
                         startsAtEnd() ? "latest" : "earliest"));
         cursor = world.api().send(join).orFail().path("cursor").asText();
         if (startsAtEnd()) {
-            names.forEach(topic -> facts.subscribeAtEnd(topic, world.model().topic(topic)));
+            topics.forEach(topic -> facts.subscribeAtEnd(topic, world.model().topic(topic)));
         }
     }
 
@@ -129,7 +147,7 @@ public final class RestMember {
 
     /** Adds the position to the owner's running transaction, and ends that. */
     public void commitInTransaction(TransactionOwner owner, boolean commits) {
-        boolean isAdded = owner.sendOffsets(group, name, cursor()).isOk();
+        boolean isAdded = owner.sendOffsets(group, NAME, cursor()).isOk();
         if (!isAdded) {
             owner.takeOver();
             leave();
@@ -149,7 +167,7 @@ public final class RestMember {
         if (response.isOk()) {
             cursor = response.json().path("cursor").asText();
         } else {
-            response.expect(false, "unknown-member-id|fenced-member-epoch");
+            response.expect(false, FENCED);
             leave();
         }
         return response.isOk();

@@ -153,7 +153,7 @@ public final class TransactionOwner implements AutoCloseable {
     }
 
     private boolean continuesAfter(Response response) {
-        if (response.isOk() && response.status() != 207) {
+        if (response.isOk()) {
             cursor = response.json().path("cursor").asText();
             answered.add(response.request());
             return true;

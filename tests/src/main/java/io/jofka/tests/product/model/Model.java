@@ -78,14 +78,12 @@ public final class Model {
         noteChange();
     }
 
-    /** The clients have moved to the other site, whose topics are not tiered, and whose backups the plan does not know. */
+    /** The clients have moved to the other site, whose backups the plan does not know. A queue moves only with its topic. */
     public void switchSites() {
         backups.clear();
         groups.values().forEach(ReaderFacts::forgetSubscriptions);
-        for (TopicFacts topic : topics.values()) {
-            TopicFacts.Cleanup old = topic.cleanup();
-            topic.configure(new TopicFacts.Cleanup(old.deletes(), old.retentionMs(), old.compacts(), false));
-        }
+        topics.values().forEach(TopicFacts::switchSites);
+        queues.values().removeIf(queue -> !topics.containsKey(queue.topicName()));
         noteChange();
     }
 

@@ -11,7 +11,11 @@ import java.util.Set;
 
 /** How far a cursor or a group has read. */
 public final class ReaderFacts {
+    /** After this time, an offset may expire if the records at it are deleted. */
     private static final Duration OFFSET_RETENTION = Duration.ofDays(7);
+
+    /** @param topic which had the name when a member joined last */
+    private record Subscription(long sinceMs, Optional<TopicFacts> topic) {}
 
     private final String name;
     private final InstantSource calendar;
@@ -21,8 +25,8 @@ public final class ReaderFacts {
     private final Map<RecordFacts, Long> confirmed = new HashMap<>();
     /** May be on either side of the committed offsets. */
     private final Set<RecordFacts> optional = new HashSet<>();
-    /** When the group first subscribed to each name. */
-    private final Map<String, Long> subscribedMs = new HashMap<>();
+    /** By the names of topics. */
+    private final Map<String, Subscription> subscriptions = new HashMap<>();
 
     private final Set<TopicFacts> resetTopics = new HashSet<>();
 
@@ -34,11 +38,10 @@ public final class ReaderFacts {
     /** @param reportsGaps whether the interface names the records that were deleted before they were read */
     public void receive(TopicFacts topic, SeenRecord seen, boolean reportsGaps) {
         RecordFacts record = topic.observeCurrent(seen);
-        expireOffsets();
         Rule.REPEATED.check(!hasPassed(record), () -> name + " has got " + record + " of " + topic.name() + " again");
         List<RecordFacts> earlier =
                 topic.records().stream().filter(other -> other.isBefore(record)).toList();
-        boolean hadPosition = earlier.stream().anyMatch(this::hasPassed);
+        boolean hadPosition = earlier.stream().anyMatch(this::keepsPosition);
         for (RecordFacts other : earlier) {
             boolean isSilentGap = reportsGaps && hadPosition && other.isCommitted() && !other.mayBeCompacted;
             Rule.SKIPPED.check(
@@ -80,14 +83,9 @@ public final class ReaderFacts {
         return !hasPassed(record) && !optional.contains(record);
     }
 
-    private void expireOffsets() {
-        confirmed.entrySet().removeIf(entry -> {
-            boolean mayHaveExpired = isOld(entry.getValue());
-            if (mayHaveExpired) {
-                optional.add(entry.getKey());
-            }
-            return mayHaveExpired;
-        });
+    /** Whether the reader is behind this record even if the following ones are deleted. */
+    private boolean keepsPosition(RecordFacts record) {
+        return received.contains(record) || !isOld(confirmed.getOrDefault(record, 0L));
     }
 
     private boolean isOld(long timeMs) {
@@ -116,7 +114,7 @@ public final class ReaderFacts {
 
     /** Another site knows the offsets of the group, but not when it has subscribed. */
     void forgetSubscriptions() {
-        subscribedMs.replaceAll((_, _) -> 0L);
+        subscriptions.replaceAll((_, _) -> new Subscription(0, Optional.empty()));
     }
 
     /** The next member continues from the committed offsets. */
@@ -126,8 +124,9 @@ public final class ReaderFacts {
 
     /** A member that starts at the latest offset joins. That applies only to what the group finds the first time. */
     public void subscribeAtEnd(String topicName, Optional<TopicFacts> topic) {
-        Long firstMs = subscribedMs.putIfAbsent(topicName, calendar.millis());
-        if (firstMs == null) {
+        Subscription last = subscriptions.get(topicName);
+        subscriptions.put(topicName, new Subscription(last == null ? calendar.millis() : last.sinceMs(), topic));
+        if (last == null) {
             // partitions that were reset keep their offsets
             topic.ifPresent(facts -> {
                 if (resetTopics.contains(facts)) {
@@ -136,7 +135,8 @@ public final class ReaderFacts {
                     skipToEnd(facts);
                 }
             });
-        } else if (isOld(firstMs)) {
+        } else if (isOld(last.sinceMs()) && !last.topic().equals(topic)) {
+            // an idle group forgets a name while no topic has it
             topic.ifPresent(facts -> optional.addAll(facts.records()));
         }
     }
@@ -158,7 +158,6 @@ public final class ReaderFacts {
 
     /** Checks the lag, which counts offsets, including those of markers and of aborted and compacted records. */
     public void checkLag(TopicFacts topic, long lag) {
-        expireOffsets();
         long least = topic.required().stream()
                 .filter(record -> !confirmed.containsKey(record) && !optional.contains(record))
                 .count();

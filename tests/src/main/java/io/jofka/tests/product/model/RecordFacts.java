@@ -12,6 +12,12 @@ public final class RecordFacts {
     Certainty stored = Certainty.OPEN;
     int partition = -1;
     long offset = -1;
+    /** It was not written before this time, whatever its timestamp says. */
+    long sentMs;
+
+    /** It was written by this time, as far as a client knows. */
+    long writtenMs;
+
     boolean mayBeExpired;
     boolean mayBeCompacted;
     boolean isTruncated;
@@ -31,6 +37,8 @@ public final class RecordFacts {
         copy.stored = stored;
         copy.partition = partition;
         copy.offset = offset;
+        copy.sentMs = sentMs;
+        copy.writtenMs = writtenMs;
         copy.mayBeExpired = mayBeExpired;
         copy.mayBeCompacted = mayBeCompacted;
         copy.isTruncated = isTruncated;

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /** What a user may expect. A shrunk plan must break the same rule as the original. */
 public enum Rule {
-    LOST("an acknowledged record stays until a deletion that a user has configured"),
+    LOST("an acknowledged record stays until a deletion that a user has configured, whatever its timestamp"),
     ONCE("a record is stored once, in order and with its value, and no offset names two records"),
     MEANING(
             "through all changes of its schemas, a value reads as it was sent, and a key keeps its bytes and partition"),
@@ -13,7 +13,7 @@ public enum Rule {
     REPEATED("a reader repeats only what was not confirmed, or what a reset has selected"),
     RESTORABLE(
             "for as long as jofka.backup.keep, a restore brings back what was acknowledged one interval before any time"),
-    COPIED("a site that follows another gets its records, offsets, ACLs and schemas, or names the difference"),
+    COPIED("a site that follows another gets its records, offsets, queues, ACLs and schemas, or names the difference"),
     MOVED("an application that has moved to another site keeps its offsets, and can write to its topics"),
     PRODUCER_IDS("no producer id is given out twice, even by two sites"),
     ANSWER("a request gets the answer that the facts imply"),

@@ -24,6 +24,11 @@ public final class TopicFacts {
         boolean hasExpired(long ageMs) {
             return deletes && retentionMs >= 0 && ageMs > retentionMs;
         }
+
+        /** A record may wait for those that are written within this time after it, since they expire together. */
+        long maxDelayMs() {
+            return deletes && retentionMs >= 0 ? retentionMs / 2 : Long.MAX_VALUE / 2;
+        }
     }
 
     private final String name;
@@ -36,10 +41,14 @@ public final class TopicFacts {
     private int partitions;
     private Cleanup cleanup;
 
-    /** After so many records, a restore has left a gap. It has no timestamp, so it ages from the time of the restore. */
-    private int restoredCount = Integer.MAX_VALUE;
+    /** The longest {@link Cleanup#maxDelayMs} that the topic has had. */
+    private long maxDelayMs;
 
+    /** A restore writes all records again. */
     private long restoredMs;
+
+    /** By this time, a link has written the records to the active site. */
+    private long copiedMs;
 
     public TopicFacts(String name, int partitions, Cleanup cleanup, InstantSource calendar) {
         this.name = name;
@@ -47,23 +56,36 @@ public final class TopicFacts {
         this.partitionsAtCreation = partitions;
         this.cleanup = cleanup;
         this.calendar = calendar;
+        maxDelayMs = cleanup.maxDelayMs();
     }
 
     /** The topic as a backup has it. Running transactions are aborted there. */
     public TopicFacts copy(String newName) {
+        applyCleanup();
+        return copyAsItWas(newName);
+    }
+
+    /** The topic that a restore makes of this {@link #copy}. Its records stay for the whole retention, however old the backup is. */
+    public TopicFacts restoredAs(String newName) {
+        TopicFacts restored = copyAsItWas(newName);
+        restored.restoredMs = calendar.millis();
+        return restored;
+    }
+
+    private TopicFacts copyAsItWas(String newName) {
         TopicFacts copy = new TopicFacts(newName, partitions, cleanup, calendar);
         Map<TransactionFacts, TransactionFacts> transactions = new HashMap<>();
-        for (RecordFacts record : records()) {
+        for (RecordFacts record : records) {
             RecordFacts same =
                     record.copy(transactions.computeIfAbsent(record.transaction, one -> one.ended(calendar.millis())));
-            copy.send(same);
+            copy.add(same);
             if (same.offset >= 0) {
                 copy.offsets(same.partition).put(same.offset, same);
             }
         }
         copy.truncatedBefore.putAll(truncatedBefore);
-        copy.restoredCount = copy.records.size();
-        copy.restoredMs = calendar.millis();
+        copy.maxDelayMs = maxDelayMs;
+        copy.restoredMs = restoredMs;
         return copy;
     }
 
@@ -90,6 +112,13 @@ public final class TopicFacts {
     public void configure(Cleanup changed) {
         applyCleanup();
         cleanup = changed;
+        maxDelayMs = Math.max(maxDelayMs, changed.maxDelayMs());
+    }
+
+    /** The copy of a link becomes the topic. It is not tiered. */
+    void switchSites() {
+        configure(new Cleanup(cleanup.deletes(), cleanup.retentionMs(), cleanup.compacts(), false));
+        copiedMs = calendar.millis();
     }
 
     /** All records, with their current deletions. */
@@ -99,6 +128,12 @@ public final class TopicFacts {
     }
 
     public void send(RecordFacts record) {
+        record.sentMs = calendar.millis();
+        record.writtenMs = record.sentMs;
+        add(record);
+    }
+
+    private void add(RecordFacts record) {
         records.add(record);
         byId.put(record.id(), record);
     }
@@ -127,6 +162,9 @@ public final class TopicFacts {
         RecordFacts other = offsets(partition).putIfAbsent(offset, record);
         Rule.ONCE.check(
                 other == null || other == record, () -> name + " has " + other + " and then " + record.id() + " there");
+        if (record.offset < 0) {
+            record.writtenMs = calendar.millis();
+        }
         record.stored = Certainty.CERTAIN;
         record.partition = partition;
         record.offset = offset;
@@ -183,8 +221,8 @@ public final class TopicFacts {
     private void applyCleanup() {
         long nowMs = calendar.millis();
         for (RecordFacts record : records) {
-            long ageMs = nowMs - record.timestampMs();
-            record.mayBeExpired |= cleanup.hasExpired(ageMs);
+            long ageMs = nowMs - record.sentMs;
+            record.mayBeExpired |= cleanup.hasExpired(Math.min(ageMs, nowMs - restoredMs));
             record.mayBeCompacted |= cleanup.compacts()
                     && (record.key() == null
                             || (record.value() == null && ageMs > TOMBSTONE_RETENTION.toMillis())
@@ -257,20 +295,30 @@ public final class TopicFacts {
         }
     }
 
-    /** Whether retention or compaction must remove this record soon, unless a queue holds it. */
-    public boolean isDue(RecordFacts record) {
-        long quietMs = calendar.millis()
-                - records.stream()
-                        .filter(other -> other.partition < 0 || other.partition == record.partition)
-                        .mapToLong(other -> Math.max(other.timestampMs(), other.transaction.endedMs()))
-                        .max()
-                        .orElseThrow();
-        boolean waitsForGap =
-                records.indexOf(record) >= restoredCount && !cleanup.hasExpired(calendar.millis() - restoredMs);
-        return (cleanup.hasExpired(quietMs) && !waitsForGap)
+    /**
+     * Whether retention or compaction must remove this record soon, unless a queue holds it.
+     *
+     * @param recoveredMs the last recovery from a crash, which may not know when the records were written
+     */
+    public boolean isDue(RecordFacts record, long recoveredMs) {
+        long renewedMs = Math.max(recoveredMs, Math.max(restoredMs, copiedMs));
+        long quietMs = calendar.millis() - Math.max(renewedMs, lastWriteMs(record, Long.MAX_VALUE));
+        long ageMs = calendar.millis()
+                - Math.max(renewedMs, lastWriteMs(record, Math.max(renewedMs, record.writtenMs) + maxDelayMs));
+        return cleanup.hasExpired(ageMs)
                 || (cleanup.compacts()
                         && quietMs > COMPACTION_LAG.toMillis()
                         && (record.key() == null
                                 || sameKey(record).anyMatch(newer -> newer.mustExist() && record.isBefore(newer))));
+    }
+
+    /** The last write to the partition of a record, of those that began by the given time. A marker counts too. */
+    private long lastWriteMs(RecordFacts record, long untilMs) {
+        return records.stream()
+                .filter(other -> other.partition < 0 || other.partition == record.partition)
+                .filter(other -> other.sentMs <= untilMs)
+                .mapToLong(other -> Math.max(other.writtenMs, other.transaction.endedMs()))
+                .max()
+                .orElseThrow();
     }
 }

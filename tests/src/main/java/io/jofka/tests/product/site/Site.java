@@ -43,6 +43,12 @@ public final class Site implements AutoCloseable {
     public static final String USER = "ann";
 
     public static final String PASSWORD = "password-of-a-test";
+    /** Topics that begin with this stay at their site, unless a link names them. */
+    public static final String LOCAL = "local-";
+
+    /** A second link to a site has the name of the site with this ending. */
+    public static final String REVERSE = "-reverse";
+
     private static final Duration MAX_START = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final Duration PATIENCE = Duration.ofSeconds(4);
@@ -59,6 +65,8 @@ public final class Site implements AutoCloseable {
     private final boolean isFlushed;
     private final Duration deadline;
     private volatile List<Integer> members;
+    private boolean hasCrashed;
+    private long recoveredMs;
     private final Set<Integer> down = new TreeSet<>();
     private final Set<Integer> cutOff = new TreeSet<>();
     private final List<Runnable> repairs = new ArrayList<>();
@@ -103,7 +111,7 @@ public final class Site implements AutoCloseable {
         return name;
     }
 
-    /** Writes the file with which a link of this site connects to the other one. */
+    /** Writes the files with which the links of this site connect to the other one. */
     void connectTo(Site source) {
         String settings = """
                 bootstrap.servers=%s
@@ -118,7 +126,9 @@ public final class Site implements AutoCloseable {
                 """.formatted(source.cluster.bootstrap(), ADMIN, PASSWORD, source.restUri(1));
         Folders.make(folder("links"));
         try {
-            Files.writeString(folder("links").resolve(source.name + ".properties"), settings);
+            for (String link : List.of(source.name, source.name + REVERSE)) {
+                Files.writeString(folder("links").resolve(link + ".properties"), settings);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -219,6 +229,22 @@ public final class Site implements AutoCloseable {
     }
 
     public void kill(int node) {
+        hasCrashed = true;
+        end(node);
+    }
+
+    /** Kills a node, which starts again with an empty disk. */
+    public void wipe(int node) {
+        end(node);
+        cluster.wipe(node);
+    }
+
+    /** The time by which all nodes had recovered from the last crash. */
+    public long recoveredMs() {
+        return recoveredMs;
+    }
+
+    private void end(int node) {
         checkNodesRun();
         down.add(node);
         // a killed node runs on for a moment, and nothing of that may reach the store
@@ -299,6 +325,10 @@ public final class Site implements AutoCloseable {
                 obstacle.ifPresent(obstacles::add);
                 return obstacle.isEmpty();
             });
+        }
+        if (hasCrashed) {
+            hasCrashed = false;
+            recoveredMs = cluster.calendar().millis();
         }
     }
 

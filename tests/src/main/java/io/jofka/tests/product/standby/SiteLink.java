@@ -88,7 +88,7 @@ public final class SiteLink {
                 Stream.concat(NAMES.stream(), Stream.of(PASSING + "*")).toList());
         if (step.is("topics", "all")) {
             spec.put("topics", List.of("*"));
-            spec.put("exclude", List.of(BackgroundLoad.TOPIC, "cron", "copy-*"));
+            spec.put("exclude", List.of(BackgroundLoad.TOPIC, "cron", "copy-*", Site.LOCAL + "*"));
         }
         if (step.is("purpose", "standby")) {
             spec.put("purpose", "standby");
@@ -169,6 +169,13 @@ public final class SiteLink {
                     .forEach(promoted::add);
         }
         return promotion;
+    }
+
+    /** The dry run of a failover. */
+    JsonNode planFailover() {
+        return target.api()
+                .send(Request.post(path() + "/promote?dryRun=true", Map.of("acceptLoss", true)))
+                .orFail();
     }
 
     public void reset(String topic) {
