@@ -57,7 +57,7 @@ final class UserViews {
             "transaction", List.of("t1"),
             "user", List.of(Site.USER));
     private static final Map<String, String> QUERIES =
-            Map.of("readLatest", "?key=k1", "saveFile", "?isolation=readCommitted");
+            Map.of("readLatest", "?key=k1&isolation=readCommitted", "saveFile", "?isolation=readCommitted");
     private static final Map<String, String> PATHS = new ConcurrentHashMap<>();
 
     private UserViews() {}

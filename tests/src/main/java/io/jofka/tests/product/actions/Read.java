@@ -1,5 +1,7 @@
 package io.jofka.tests.product.actions;
 
+import java.util.ArrayList;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.clients.KafkaClients;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.RecordFacts;
@@ -14,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a whole topic, or searches it for a key. */
+/** Reads a whole topic, searches it for a key, or looks up the latest value of that key. */
 final class Read extends Action {
     Read() {
-        super(Kind.BASIC, 10, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search", "newest"));
+        super(Kind.BASIC, 10, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search", "newest", "latest"));
     }
 
     @Override
@@ -30,13 +32,39 @@ final class Read extends Action {
             return;
         }
         TopicFacts topic = found.orElseThrow();
+        // by default, a search would wait for the transaction, which only a later step ends
+        String isolation = topic.hasRunningTransaction() ? "&isolation=readCommitted" : "";
         switch (step.text("via")) {
+            case "latest" -> checkLatest(world, topic);
             case "kafka" -> topic.checkComplete(withKafka(world, topic), _ -> true);
             case "search" ->
-                topic.checkComplete(RestReads.all(world, topic, "&keyEquals=k1"), record -> "k1".equals(record.key()));
-            case "newest" -> topic.checkComplete(RestReads.all(world, topic, "&order=newest"), _ -> true);
+                topic.checkComplete(RestReads.all(world, topic, "&keyEquals=k1" + isolation), record -> "k1".equals(record.key()));
+            case "newest" -> topic.checkComplete(RestReads.all(world, topic, "&order=newest" + isolation), _ -> true);
             default -> topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);
         }
+    }
+
+    private static void checkLatest(World world, TopicFacts topic) {
+        RestReads.awaitEndedTransactions(world, topic);
+        Response response = lookUp(world, topic);
+        switch (response.problem()) {
+            case "search-incomplete" -> {}
+            case "unknown-key" -> topic.checkUnknown("k1");
+            case "key-deleted" -> topic.checkDeleted("k1");
+            default -> topic.checkLatest(topic.observeCurrent(RestReads.seen(response.orFail())));
+        }
+    }
+
+    /** While a transaction runs, the node may say that it cannot tell. */
+    private static Response lookUp(World world, TopicFacts topic) {
+        Request request = Request.get("/topics/" + topic.name() + "/records/latest?key=k1");
+        List<Response> responses = new ArrayList<>();
+        world.site().repeatUntil(() -> String.valueOf(responses.getLast()), () -> {
+            Response response = world.api().sendOnce(request);
+            responses.add(response);
+            return !response.isTransient() || (topic.hasRunningTransaction() && response.problem().equals("search-incomplete"));
+        });
+        return responses.getLast();
     }
 
     private static List<RecordFacts> withKafka(World world, TopicFacts topic) {

@@ -1,5 +1,6 @@
 package io.jofka.tests.product.clients;
 
+import io.jofka.tests.product.site.Response;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.RecordFacts;
@@ -32,10 +33,9 @@ public final class RestJobWorker {
         List<Map<String, String>> acks = jobs.valueStream()
                 .map(job -> Map.of("receipt", job.path("receipt").asText(), "action", action))
                 .toList();
-        JsonNode results = world.api()
-                .send(Request.post(path + "/acknowledge", Map.of("acks", acks)))
-                .orFail()
-                .path("results");
+        Response response = world.api().send(Request.post(path + "/acknowledge", Map.of("acks", acks)));
+        JsonNode results = response.json().path("results");
+        response.expect(results.findValues("problem").isEmpty(), "lock-lost");
         for (int i = 0; i < received.size(); i++) {
             if (action.equals("accept") && !results.path(i).has("problem")) {
                 queue.end(received.get(i), "done");

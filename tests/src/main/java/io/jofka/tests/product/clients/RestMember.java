@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class RestMember {
     private static final int SESSION_MS = 1_800_000;
     private static final String NAME = "member";
-    private static final String FENCED = "unknown-member-id|fenced-member-epoch";
+    private static final String FENCED = "unknown-member-id|fenced-member-epoch|fenced-instance-id";
 
     private final World world;
     private final String group;

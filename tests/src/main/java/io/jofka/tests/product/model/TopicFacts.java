@@ -295,6 +295,28 @@ public final class TopicFacts {
         }
     }
 
+    /** Checks the result of a lookup, which must not omit a record that a running transaction holds back. */
+    public void checkLatest(RecordFacts found) {
+        List<RecordFacts> newer = sameKey(found).filter(other -> found.isBefore(other) && other.isCommitted()).toList();
+        Rule.ANSWER.check(newer.isEmpty(), () -> "a lookup in " + name + " has returned " + found + ", not " + newer);
+    }
+
+    /** A lookup has found no record with this key. */
+    public void checkUnknown(String key) {
+        for (RecordFacts record : records()) {
+            Rule.LOST.check(!key.equals(record.key()) || !record.mustExist(), () -> "a lookup in " + name + " has missed " + record);
+        }
+    }
+
+    /** A lookup has found a tombstone, which must be the last record with this key in its partition. */
+    public void checkDeleted(String key) {
+        Rule.ANSWER.check(
+                records.stream()
+                        .filter(record -> key.equals(record.key()) && record.value() == null && record.mayBeCommitted())
+                        .anyMatch(tombstone -> sameKey(tombstone).noneMatch(other -> tombstone.isBefore(other) && other.isCommitted())),
+                () -> "a lookup in " + name + " says that " + key + " is deleted");
+    }
+
     /**
      * Whether retention or compaction must remove this record soon, unless a queue holds it.
      *
