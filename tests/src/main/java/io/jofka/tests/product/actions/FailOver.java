@@ -66,7 +66,7 @@ final class FailOver extends LinkAction {
         lossOfCommits.run();
         FormerSite.leave(world, link, true, mayLackRights);
         queues.loseLaterOutcomes();
-        checkQueues(world);
+        checkQueues(world, link);
     }
 
     /** The copy has the records of the deleted topic, and none of its successor. */

@@ -26,7 +26,9 @@ abstract class LinkAction extends Action {
     /** Only a standby gets the queues, and no link selects the topic of the schedule. */
     static void stopJobsAndMembers(World world, SiteLink link) {
         world.clients(RestMember.class).forEach(RestMember::leave);
-        if (!link.isStandby()) {
+        if (link.isStandby()) {
+            CopiedQueues.deleteNamesakes(world);
+        } else {
             List.copyOf(world.model().queues().keySet())
                     .forEach(queue -> Actions.run(world, "delete-queue queue=" + queue));
         }
@@ -34,8 +36,8 @@ abstract class LinkAction extends Action {
     }
 
     /** Checks the queues and their jobs at the site that has taken over. */
-    static void checkQueues(World world) {
-        CopiedQueues.takeOver(world);
+    static void checkQueues(World world, SiteLink link) {
+        CopiedQueues.takeOver(world, link);
         world.model().queues().keySet().forEach(queue -> Actions.run(world, "look-up-jobs queue=" + queue));
     }
 

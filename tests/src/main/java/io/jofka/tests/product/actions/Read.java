@@ -1,7 +1,5 @@
 package io.jofka.tests.product.actions;
 
-import java.util.ArrayList;
-import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.clients.KafkaClients;
 import io.jofka.tests.product.clients.RestReads;
 import io.jofka.tests.product.model.RecordFacts;
@@ -10,8 +8,10 @@ import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,11 @@ import java.util.Optional;
 /** Reads a whole topic, searches it for a key, or looks up the latest value of that key. */
 final class Read extends Action {
     Read() {
-        super(Kind.BASIC, 10, Parameter.TOPIC, Parameter.optional("via", "rest", "kafka", "search", "newest", "latest"));
+        super(
+                Kind.BASIC,
+                10,
+                Parameter.TOPIC,
+                Parameter.optional("via", "rest", "kafka", "search", "newest", "latest"));
     }
 
     @Override
@@ -38,7 +42,8 @@ final class Read extends Action {
             case "latest" -> checkLatest(world, topic);
             case "kafka" -> topic.checkComplete(withKafka(world, topic), _ -> true);
             case "search" ->
-                topic.checkComplete(RestReads.all(world, topic, "&keyEquals=k1" + isolation), record -> "k1".equals(record.key()));
+                topic.checkComplete(
+                        RestReads.all(world, topic, "&keyEquals=k1" + isolation), record -> "k1".equals(record.key()));
             case "newest" -> topic.checkComplete(RestReads.all(world, topic, "&order=newest" + isolation), _ -> true);
             default -> topic.checkComplete(RestReads.all(world, topic, ""), _ -> true);
         }
@@ -62,7 +67,8 @@ final class Read extends Action {
         world.site().repeatUntil(() -> String.valueOf(responses.getLast()), () -> {
             Response response = world.api().sendOnce(request);
             responses.add(response);
-            return !response.isTransient() || (topic.hasRunningTransaction() && response.problem().equals("search-incomplete"));
+            return !response.isTransient()
+                    || (topic.hasRunningTransaction() && response.problem().equals("search-incomplete"));
         });
         return responses.getLast();
     }

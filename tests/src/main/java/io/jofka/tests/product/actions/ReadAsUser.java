@@ -33,7 +33,8 @@ final class ReadAsUser extends Action {
     }
 
     private static boolean withRest(World world, TopicFacts topic, Step step) {
-        String path = "/topics/" + topic.name() + (step.is("via", "search") ? "/records/latest?key=k1&isolation=readCommitted" : "/records");
+        String path = "/topics/" + topic.name()
+                + (step.is("via", "search") ? "/records/latest?key=k1&isolation=readCommitted" : "/records");
         return world.api().send(Request.get(path).as(Site.USER)).status() != 403;
     }
 

@@ -1,11 +1,11 @@
 package io.jofka.tests.product.actions;
 
-import io.jofka.tests.product.site.Site;
-import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.clients.Batch;
 import io.jofka.tests.product.plan.Parameter;
 import io.jofka.tests.product.plan.Step;
+import io.jofka.tests.product.site.Request;
 import io.jofka.tests.product.site.Response;
+import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,11 @@ final class RepeatRequest extends Action {
     private static final Duration REMEMBERED = Duration.ofHours(23);
 
     RepeatRequest() {
-        super(Kind.BASIC, 8, Parameter.optional("back", "1", "1", "2", "3").or(Parameter.NUMBER), Parameter.optional("user", "same", "same", "successor"));
+        super(
+                Kind.BASIC,
+                8,
+                Parameter.optional("back", "1", "1", "2", "3").or(Parameter.NUMBER),
+                Parameter.optional("user", "same", "same", "successor"));
     }
 
     @Override

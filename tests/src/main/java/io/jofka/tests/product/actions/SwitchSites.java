@@ -21,6 +21,6 @@ final class SwitchSites extends LinkAction {
         boolean mayLackRights = link.mayHoldBack();
         link.promoteAll();
         FormerSite.leave(world, link, false, mayLackRights);
-        checkQueues(world);
+        checkQueues(world, link);
     }
 }

@@ -1,11 +1,11 @@
 package io.jofka.tests.product.clients;
 
-import io.jofka.tests.product.site.Response;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.RecordFacts;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.World;
 import java.util.List;
 import java.util.Map;

@@ -297,14 +297,18 @@ public final class TopicFacts {
 
     /** Checks the result of a lookup, which must not omit a record that a running transaction holds back. */
     public void checkLatest(RecordFacts found) {
-        List<RecordFacts> newer = sameKey(found).filter(other -> found.isBefore(other) && other.isCommitted()).toList();
+        List<RecordFacts> newer = sameKey(found)
+                .filter(other -> found.isBefore(other) && other.isCommitted())
+                .toList();
         Rule.ANSWER.check(newer.isEmpty(), () -> "a lookup in " + name + " has returned " + found + ", not " + newer);
     }
 
     /** A lookup has found no record with this key. */
     public void checkUnknown(String key) {
         for (RecordFacts record : records()) {
-            Rule.LOST.check(!key.equals(record.key()) || !record.mustExist(), () -> "a lookup in " + name + " has missed " + record);
+            Rule.LOST.check(
+                    !key.equals(record.key()) || !record.mustExist(),
+                    () -> "a lookup in " + name + " has missed " + record);
         }
     }
 
@@ -313,7 +317,8 @@ public final class TopicFacts {
         Rule.ANSWER.check(
                 records.stream()
                         .filter(record -> key.equals(record.key()) && record.value() == null && record.mayBeCommitted())
-                        .anyMatch(tombstone -> sameKey(tombstone).noneMatch(other -> tombstone.isBefore(other) && other.isCommitted())),
+                        .anyMatch(tombstone -> sameKey(tombstone)
+                                .noneMatch(other -> tombstone.isBefore(other) && other.isCommitted())),
                 () -> "a lookup in " + name + " says that " + key + " is deleted");
     }
 

@@ -8,10 +8,12 @@ import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.RecordFacts;
 import io.jofka.tests.product.model.Rule;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Site;
 import io.jofka.tests.product.site.World;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The queues of the active site, which a standby takes over with the states of their jobs. */
 public final class CopiedQueues {
@@ -24,7 +26,7 @@ public final class CopiedQueues {
     /** Waits until the link has stored the present state of all queues. */
     public static CopiedQueues await(World world, SiteLink link) {
         var queues = new CopiedQueues(world, link);
-        if (link.isStandby() && !world.model().queues().isEmpty()) {
+        if (link.isStandby()) {
             queues.awaitTwoRounds();
         }
         return queues;
@@ -44,7 +46,7 @@ public final class CopiedQueues {
                 .change(Request.put("/queues/" + marker, Map.of("topics", List.of(NumberedProducers.TOPIC))))
                 .orFail();
         awaitNamed(marker, true);
-        world.api().change(Request.delete("/queues/" + marker)).expectOnce(true, "unknown-queue");
+        delete(world.site(), marker);
         awaitNamed(marker, false);
     }
 
@@ -79,27 +81,52 @@ public final class CopiedQueues {
         }
     }
 
+    /** A queue that is left at the other site would keep its former topic beside the present one, and be paused. */
+    public static void deleteNamesakes(World world) {
+        topicsOfQueues(world.other()).forEach((name, topics) -> {
+            QueueFacts queue = world.model().queues().get(name);
+            if (queue != null && !topics.equals(List.of(queue.topicName()))) {
+                delete(world.other(), name);
+            }
+        });
+    }
+
     /**
      * Checks that the site which has taken over has the queues of the model. The operator deletes the others, which are left from
-     * a rehearsal or from the time in which this site was active.
+     * a rehearsal or from the time in which this site was active. A standby must have paused them.
      */
-    public static void takeOver(World world) {
-        List<String> found = world.api()
-                .get("/queues")
-                .path("items")
-                .valueStream()
-                .map(queue -> queue.path("name").asText())
-                .toList();
+    public static void takeOver(World world, SiteLink link) {
+        Map<String, List<String>> found = topicsOfQueues(world.site());
         for (QueueFacts queue : world.model().queues().values()) {
-            Rule.COPIED.check(found.contains(queue.name()), () -> "the standby lacks the queue " + queue.name());
-            JsonNode topics = world.api().get("/queues/" + queue.name()).path("topics");
+            List<String> topics = found.remove(queue.name());
             Rule.COPIED.check(
-                    topics.size() == 1 && topics.toString().contains('"' + queue.topicName() + '"'),
-                    () -> queue.name() + " reads " + topics + " instead of " + queue.topicName());
+                    List.of(queue.topicName()).equals(topics),
+                    () -> "the standby has " + queue.name() + " with the topics " + topics + " instead of "
+                            + queue.topicName());
         }
-        found.stream()
-                .filter(name -> !world.model().queues().containsKey(name))
-                .forEach(name ->
-                        world.api().change(Request.delete("/queues/" + name)).expectOnce(true, "unknown-queue"));
+        found.forEach((name, topics) -> {
+            boolean hasJobs =
+                    topics.stream().anyMatch(topic -> world.model().topic(topic).isPresent());
+            Rule.REPEATED.check(
+                    !link.isStandby()
+                            || !hasJobs
+                            || world.api().get("/queues/" + name).path("paused").asBoolean(),
+                    () -> "the standby runs the deleted queue " + name);
+            delete(world.site(), name);
+        });
+    }
+
+    private static Map<String, List<String>> topicsOfQueues(Site site) {
+        Map<String, List<String>> topics = new TreeMap<>();
+        for (JsonNode queue : site.api().get("/queues").path("items")) {
+            topics.put(
+                    queue.path("name").asText(),
+                    queue.path("topics").valueStream().map(JsonNode::asText).toList());
+        }
+        return topics;
+    }
+
+    private static void delete(Site site, String queue) {
+        site.api().change(Request.delete("/queues/" + queue)).expectOnce(true, "unknown-queue");
     }
 }
