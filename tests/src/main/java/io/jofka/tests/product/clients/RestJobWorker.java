@@ -5,6 +5,7 @@ import io.jofka.tests.product.model.QueueFacts;
 import io.jofka.tests.product.model.RecordFacts;
 import io.jofka.tests.product.model.TopicFacts;
 import io.jofka.tests.product.site.Request;
+import io.jofka.tests.product.site.Response;
 import io.jofka.tests.product.site.World;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,9 @@ public final class RestJobWorker {
         List<Map<String, String>> acks = jobs.valueStream()
                 .map(job -> Map.of("receipt", job.path("receipt").asText(), "action", action))
                 .toList();
-        var response = world.api().send(Request.post(path + "/acknowledge", Map.of("acks", acks)));
-        JsonNode results = (response.status() == 409 && response.problem().equals("lock-lost")
-                        ? response.json()
-                        : response.orFail())
-                .path("results");
+        Response response = world.api().send(Request.post(path + "/acknowledge", Map.of("acks", acks)));
+        JsonNode results = response.json().path("results");
+        response.expect(results.findValues("problem").isEmpty(), "lock-lost");
         for (int i = 0; i < received.size(); i++) {
             if (action.equals("accept") && !results.path(i).has("problem")) {
                 queue.end(received.get(i), "done");

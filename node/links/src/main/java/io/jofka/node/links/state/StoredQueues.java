@@ -29,8 +29,9 @@ public record StoredQueues(LinkTable table, String link) {
             return ByteString.EMPTY;
         }
         Map<String, ByteString> rows = LinkRows.queueRows(image, link);
-        ByteString packed =
-                ByteString.copyFrom(keys(row).stream().map(key -> Objects.requireNonNull(rows.get(key))).toList());
+        ByteString packed = ByteString.copyFrom(keys(row).stream()
+                .map(key -> Objects.requireNonNull(rows.get(key)))
+                .toList());
         try (var in = new InflaterInputStream(packed.newInput())) {
             return ByteString.readFrom(in);
         } catch (IOException e) {
