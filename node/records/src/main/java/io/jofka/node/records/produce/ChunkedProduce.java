@@ -6,7 +6,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.Clock;
-import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -42,7 +41,6 @@ public final class ChunkedProduce {
 
     private final Services node;
     private final ProduceCall call;
-    private final TopicSettings settings;
     private final RequestEncoding.ForTopic encoding;
     private final Compression codec;
 
@@ -55,13 +53,12 @@ public final class ChunkedProduce {
     private boolean mayHaveStored;
 
     /** Throws a problem if the request has a header that it cannot honour. */
-    ChunkedProduce(Services node, ProduceCall call, TopicSettings settings, Compression codec) {
+    ChunkedProduce(Services node, ProduceCall call, Compression codec) {
         if (TransactionalProduce.isTransactional(call)) {
             throw new ProblemException(Fault.INVALID_PARAMETER, "A file cannot be part of a transaction.");
         }
         this.node = node;
         this.call = call;
-        this.settings = settings;
         this.codec = codec;
         this.encoding = call.encoding().ofNextBatch(call.target());
         if (call.request().headers().contains(IdempotentProduce.KEY)) {

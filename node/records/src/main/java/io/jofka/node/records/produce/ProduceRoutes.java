@@ -129,7 +129,6 @@ public final class ProduceRoutes {
         return new ChunkedProduce(
                 new ChunkedProduce.Services(context, idempotentCopies, appends, sticky),
                 call,
-                topics.settings(target),
                 codec.equals("none")
                         ? target.codec()
                         : Compression.byConfigName(codec).orElseThrow());

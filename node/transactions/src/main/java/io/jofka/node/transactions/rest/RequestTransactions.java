@@ -214,7 +214,6 @@ public final class RequestTransactions {
         };
     }
 
-    /** Validates the offsets of the request. Must be called before anything is stored. */
     /** Throws a problem if the caller may not commit the offsets. Their other faults do not concern a repeat of a finished request. */
     void requireRights(TopicBatches records) {
         try {
@@ -226,6 +225,7 @@ public final class RequestTransactions {
         }
     }
 
+    /** Validates the offsets of the request. Must be called before anything is stored. */
     private Optional<CommitOffsets> offsets(TopicBatches records) {
         return Optional.ofNullable(records.offsets()).map(offsets::validate);
     }
