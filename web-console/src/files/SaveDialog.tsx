@@ -25,7 +25,7 @@ const MAX_FIELDS = 100;
 const BEFORE_FIELDS = ['_timestamp', '_partition', '_offset', '_key'];
 
 /** With these, a load gives the records back. */
-const WHOLE_RECORD = ['_value', '_headers', '_partitionCount', '_keySchema', '_valueSchema'];
+const WHOLE_RECORD = ['_value', '_headers', '_partitionCount', '_keySchema', '_valueSchema', '_tombstone'];
 
 /** The chosen fields, or else those of the listed records, and then the whole record. */
 function defaultColumns(chosen: string[][], listed: LogRecord[]): string {

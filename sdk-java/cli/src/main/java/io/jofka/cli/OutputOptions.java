@@ -26,7 +26,7 @@ final class OutputOptions {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Print these members of JSON values as CSV; also _timestamp, _partition, _offset, _key, _value, _headers, _topic, _partitionCount, _keySchema and _valueSchema.")
+                    "Print these members of JSON values as CSV; also _timestamp, _partition, _offset, _key, _value, _headers, _topic, _partitionCount, _keySchema, _valueSchema and _tombstone.")
     private @Nullable List<String> columns;
 
     @Option(names = "--raw", description = "Print keys and values with a schema as they are stored, not as plain JSON.")

@@ -44,10 +44,10 @@ class FileRoundTripIT {
             "/file?raw=true&spreadsheet=true",
             "/file?type=json",
             "/file?type=json&raw=true",
-            "/file?columns=_timestamp,_partition,_key,s,n,_value,_headers,_partitionCount,_keySchema,_valueSchema");
+            "/file?columns=_timestamp,_partition,_key,s,n,_value,_headers,_partitionCount,_keySchema,_valueSchema,_tombstone");
 
     private static final String MEMBERS =
-            "/file?columns=_timestamp,_partition,_partitionCount,_key,_headers,id,s,n,list";
+            "/file?columns=_timestamp,_partition,_partitionCount,_key,_headers,id,s,n,list,_tombstone";
 
     private static final List<String> TEXTS = List.of(
             "",
@@ -98,6 +98,16 @@ class FileRoundTripIT {
             "JSON",
             "{'type':'object','properties':{'id':{'type':'integer'},'s':{'type':['string','null']},"
                     + "'n':{'type':['integer','null']},'list':{'type':'array','items':{'type':'integer'}}}}");
+
+    /** All their fields can be null. */
+    private static final Map<String, String> SPARSE_SCHEMAS = Map.of(
+            "AVRO",
+            "{'type':'record','name':'Sparse','fields':[{'name':'s','type':['null','string']},"
+                    + "{'name':'t','type':['null','string'],'default':null}]}",
+            "PROTOBUF",
+            "syntax = 'proto3'; message Sparse { oneof choice { string s = 1; string t = 2; } }",
+            "JSON",
+            "{'type':'object','properties':{'s':{'type':['string','null']},'t':{'type':['string','null']}}}");
 
     @SuppressWarnings("NullAway.Init")
     private static TestNode node;
@@ -168,7 +178,7 @@ class FileRoundTripIT {
         row.putArray("list").add(any(random, LONGS));
     }
 
-    /** @param onlyRows whether all values have the members of a row */
+    /** @param onlyRows whether all values but those of tombstones have the members of a row */
     private static TypedTopic source(String type, long seed, boolean onlyRows) {
         TypedTopic topic = withSchemas(topic(node), type);
         Random random = new Random(seed);
@@ -181,7 +191,9 @@ class FileRoundTripIT {
             } else {
                 record.put("key", random.nextInt(4) == 0 ? null : onlyRows ? "k" + text(random) : text(random));
             }
-            if (onlyRows || random.nextInt(3) > (type.equals("NONE") ? 1 : 0)) {
+            if (onlyRows && random.nextInt(8) == 0) {
+                record.putNull("value");
+            } else if (onlyRows || random.nextInt(3) > (type.equals("NONE") ? 1 : 0)) {
                 putRow(random, record);
             } else if (type.equals("NONE")) {
                 putBytes(random, record, "value");
@@ -265,6 +277,40 @@ class FileRoundTripIT {
         // without a schema, cells have no types
         String[] ignored = type.equals("NONE") ? new String[] {"valueBase64"} : new String[0];
         assertThat("-Dseed=" + seed, records(target, "base64", ignored), is(records(source, "base64", ignored)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void rowsOfNullsAndEmptyTextsGiveTheSameBytes(String type, long seed) {
+        Random random = new Random(seed);
+        for (List<String> columns : List.of(List.of("s"), List.of("s", "t"))) {
+            TypedTopic source = sparseTopic(type);
+            ObjectNode body = Rest.JSON.createObjectNode();
+            for (int i = 0; i < RECORDS; i++) {
+                ObjectNode row = body.withArray("records").addObject().putObject("value");
+                columns.forEach(row::putNull);
+                if (i % 3 > 0) {
+                    row.put(any(random, columns), i % 3 == 1 ? "" : text(random));
+                }
+            }
+            node.api()
+                    .post("/topics/" + source.name() + "/records", body.toString())
+                    .orFail();
+            TypedTopic target = sparseTopic(type);
+            String context = "-Dseed=" + seed + " " + columns;
+            Rest.Answer loaded = copy(source, "/file?columns=" + String.join(",", columns), target, "?format=csv");
+            assertThat(context + " " + loaded.text(), loaded.status(), is(200));
+            String[] ignored = {"partition", "offset", "timestampMs"};
+            assertThat(context, records(target, "base64", ignored), is(records(source, "base64", ignored)));
+        }
+    }
+
+    private static TypedTopic sparseTopic(String type) {
+        TypedTopic topic = topic(node);
+        if (SPARSE_SCHEMAS.containsKey(type)) {
+            topic.register(topic.name() + "-value", type, SPARSE_SCHEMAS.get(type));
+        }
+        return topic;
     }
 
     @Test

@@ -83,10 +83,7 @@ final class CellReader {
                 : switch (type) {
                     case OTHER -> cell;
                     case NUMBER -> number(field, text, suggestsPoint);
-                    case BOOLEAN -> {
-                        String lower = text.toLowerCase(Locale.ROOT);
-                        yield TRUE.contains(lower) ? "true" : FALSE.contains(lower) ? "false" : text;
-                    }
+                    case BOOLEAN -> truth(text).map(String::valueOf).orElse(text);
                     case TIME ->
                         ParsedTime.timeOfDay(text)
                                 .map(DateTimeFormatter.ISO_LOCAL_TIME::format)
@@ -101,6 +98,12 @@ final class CellReader {
                                         .map(parts -> time(field, text, parts, type))
                                         .orElse(text);
                 };
+    }
+
+    /** Empty for text that is no boolean. */
+    static Optional<Boolean> truth(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        return TRUE.contains(lower) || FALSE.contains(lower) ? Optional.of(TRUE.contains(lower)) : Optional.empty();
     }
 
     /** East Asian keyboards type wide forms of the digits and signs. */

@@ -4,6 +4,9 @@ import java.util.regex.Pattern;
 
 /** Writes cells so that a spreadsheet takes their text for text, and reads them back. */
 final class CsvCells {
+    /** The first cell of a row whose cells are all null. Without it, the row would be a gap, which readers skip. */
+    static final String ROW_OF_NULLS = "\\N";
+
     /** Also matches formulas that already start with apostrophes, so that escaping is reversible. */
     private static final Pattern FORMULA =
             Pattern.compile("'*+([\\t\\r\\n]|[\\s\\p{Z}\\ufeff]*+[-=+@\uff1d\uff0b\uff0d\uff20])");

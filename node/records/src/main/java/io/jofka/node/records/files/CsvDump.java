@@ -102,11 +102,22 @@ final class CsvDump {
         boolean hasKey = row.isMarkedAsText(key) || !(cell.apply("key") + cell.apply("keyBase64")).isEmpty();
         return new FileRecord(
                 hasKey ? part.apply("key") : none,
-                Boolean.parseBoolean(cell.apply("tombstone")) ? none : part.apply("value"),
+                isTombstone("tombstone", cell.apply("tombstone"), cell.apply("value") + cell.apply("valueBase64"))
+                        ? none
+                        : part.apply("value"),
                 headers(cell.apply("headers")),
                 number("partition", cell.apply("partition"), -1),
                 timeMs(cell.apply("timestamp")),
                 number("partitionCount", cell.apply("partitionCount"), FileRecord.UNKNOWN_COUNT));
+    }
+
+    /** Reads the cell that marks a tombstone, which a spreadsheet may have translated. */
+    static boolean isTombstone(String name, String cell, String value) {
+        boolean isMarked = !cell.isBlank()
+                && CellReader.truth(cell.strip())
+                        .orElseThrow(() -> new InvalidFile("'" + name + "' must be true, false or empty."));
+        InvalidFile.throwIf(isMarked && !value.isEmpty(), "A tombstone cannot have a value. Empty one of the cells.");
+        return isMarked;
     }
 
     static List<RecordHeader> headers(String cell) {

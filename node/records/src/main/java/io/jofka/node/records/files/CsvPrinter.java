@@ -32,6 +32,8 @@ final class CsvPrinter implements RecordPrinter {
     /** Avro and Protobuf are often valid UTF-8, but a spreadsheet cannot hold their control characters. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
 
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_]([\\p{L}\\w. -]*[\\p{L}\\w])?");
+
     private final RecordContents contents;
     private final boolean hasHeading;
     private final boolean isForSpreadsheet;
@@ -40,9 +42,14 @@ final class CsvPrinter implements RecordPrinter {
     /** Null for a dump. */
     private final @Nullable List<String> columns;
 
+    private final List<String> namesAsCells;
+
     CsvPrinter(RecordContents contents, @Nullable List<String> columns, boolean hasHeading, boolean isForSpreadsheet) {
         this.contents = contents;
         this.columns = columns;
+        this.namesAsCells = Objects.requireNonNullElse(columns, CsvDump.COLUMNS).stream()
+                .map(CsvCells::escape)
+                .toList();
         this.hasHeading = hasHeading;
         this.isForSpreadsheet = isForSpreadsheet;
     }
@@ -60,12 +67,15 @@ final class CsvPrinter implements RecordPrinter {
     @Override
     public void heading(JsonOut out) {
         if (hasHeading) {
-            row(
-                    isForSpreadsheet ? "\ufeff" : "",
-                    Objects.requireNonNullElse(columns, CsvDump.COLUMNS).stream()
-                            .map(CsvCells::escape)
-                            .toList(),
-                    out);
+            List<String> cells = new ArrayList<>(namesAsCells);
+            // if all names had quotes, those of other cells would mean nothing to a load
+            if (columns != null && cells.stream().allMatch(cell -> cell.startsWith("\""))) {
+                columns.stream()
+                        .filter(PLAIN_NAME.asMatchPredicate())
+                        .findFirst()
+                        .ifPresent(name -> cells.set(columns.indexOf(name), name));
+            }
+            row(isForSpreadsheet ? "\ufeff" : "", cells, out);
         }
     }
 
@@ -96,6 +106,12 @@ final class CsvPrinter implements RecordPrinter {
                 missing.add(cells.size());
             }
             cells.add(member.map(this::json).orElseGet(() -> property(name, partition, record, key, value)));
+        }
+        // a load skips empty rows, and those that repeat the header
+        if (cells.stream().allMatch(String::isEmpty)) {
+            cells.set(0, CsvCells.ROW_OF_NULLS);
+        } else if (cells.equals(namesAsCells)) {
+            cells.replaceAll(cell -> cell.startsWith("\"") ? cell : '"' + cell + '"');
         }
         row("", cells, out);
     }
@@ -132,6 +148,7 @@ final class CsvPrinter implements RecordPrinter {
             case "_partitionCount" -> Integer.toString(contents.partitionCount());
             case "_keySchema" -> key.map(PropertyColumns::schemaCell).orElse("");
             case "_valueSchema" -> value.map(PropertyColumns::schemaCell).orElse("");
+            case "_tombstone" -> value.isEmpty() ? "true" : "";
             default -> "";
         };
     }

@@ -44,7 +44,9 @@ final class CsvRecords implements FileRecords {
         ColumnMapping mapping = options.mapping();
         PropertyColumns found = new PropertyColumns(names, mapping, reader.columns());
         isDump = CsvDump.isHeader(names) && keyField == null && !mapping.isUsed();
-        if (isDump || names.isEmpty()) {
+        if (options.emptyDeletes() && !found.hasValue()) {
+            throw FileOptions.invalid("tombstones", "It " + FileOptions.TOMBSTONES_RULE + ".");
+        } else if (isDump || names.isEmpty()) {
             return found;
         }
         InvalidFile.throwIf(
@@ -55,7 +57,7 @@ final class CsvRecords implements FileRecords {
         fields =
                 mapping.without(found.names()).fields(names, found.hasValue() ? Columns.NONE : reader.columns(), notes);
         if (table.delimiter() == ',' && names.size() > 1 && fields.stream().allMatch(this::isOptional)) {
-            table.keepEmptyRows();
+            table.doubtEmptyRows();
         }
         if (keyField != null
                 && !(keyField.equals(PropertyColumns.KEY) && found.names().contains(keyField))) {
@@ -89,7 +91,15 @@ final class CsvRecords implements FileRecords {
             return CsvDump.read(row, notes);
         }
         FileRecord.Part value;
-        if (properties.hasValue()) {
+        if (properties.isTombstone(row, options.emptyDeletes(), notes)) {
+            InvalidFile.throwIf(
+                    IntStream.range(0, fields.size())
+                            .anyMatch(i -> i != keyColumn
+                                    && fields.get(i) != null
+                                    && !row.text(i).isEmpty()),
+                    "A tombstone cannot have a value, but the row has members of one.");
+            value = FileRecord.Part.stored(null, null);
+        } else if (properties.hasValue()) {
             value = properties.part(row, PropertyColumns.VALUE, notes);
             PropertyColumns.requireSameMembers(row, fields, value.bytes());
         } else {
@@ -111,8 +121,6 @@ final class CsvRecords implements FileRecords {
                 .limit(1)
                 .anyMatch(i -> !row.isMarkedAsText(i) && CsvCells.looksLikeTotals(cells.get(i)))) {
             notes.doubt("The row begins with a word such as Total. Remove it if it only adds up the others.");
-        } else if (IntStream.range(0, cells.size()).allMatch(row::isNull)) {
-            notes.doubt("The row is empty, and all its fields can be null. Remove it if it is no record.");
         }
         out.length(0);
         out.raw('{');

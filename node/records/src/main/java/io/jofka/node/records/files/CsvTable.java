@@ -69,7 +69,7 @@ final class CsvTable {
     private List<String> header = List.of();
     private final BitSet quoted = new BitSet();
     private boolean quotesAllText;
-    private boolean keepsEmptyRows;
+    private boolean doubtsEmptyRows;
     private long line;
 
     CsvTable(FileText in, FileOptions.Table options, Notes notes) {
@@ -145,16 +145,16 @@ final class CsvTable {
         return CharMatcher.whitespace().trimFrom(cell);
     }
 
-    /** From now on, a row with as many empty cells as there are columns is not skipped. */
-    void keepEmptyRows() {
-        keepsEmptyRows = true;
+    /** From now on, a row with as many empty cells as there are columns is doubtful instead of skipped. */
+    void doubtEmptyRows() {
+        doubtsEmptyRows = true;
     }
 
     /** Null at the end. */
     @Nullable
     Row nextRow() throws IOException {
         List<String> cells = nextCells();
-        while (header.equals(cells)) {
+        while (header.equals(cells) && (quotesAllText || quoted.cardinality() < header.size())) {
             notes.add("Rows that repeat the header are skipped.");
             cells = nextCells();
         }
@@ -170,6 +170,13 @@ final class CsvTable {
                             + " columns. A cell that contains the separator needs quotes. Or the table has another separator or header.",
                     "delimiter",
                     "headerLine");
+        }
+        if (quoted.isEmpty() && cells.stream().skip(1).allMatch(String::isEmpty)) {
+            if (cells.getFirst().equals(CsvCells.ROW_OF_NULLS)) {
+                cells.set(0, "");
+            } else if (cells.getFirst().isEmpty()) {
+                notes.doubt("The row is empty, and all its fields can be null. Remove it if it is no record.");
+            }
         }
         return new Row(cells.subList(0, names.size()), quoted, quotesAllText);
     }
@@ -207,7 +214,7 @@ final class CsvTable {
     private boolean isBlank(CsvRecord row) {
         return CsvLayout.extent(row) == 0
                 && (names.isEmpty() || quotesAllText || quoted.isEmpty())
-                && !(keepsEmptyRows && row.getFieldCount() == names.size());
+                && !(doubtsEmptyRows && row.getFieldCount() == names.size());
     }
 
     private List<String> cells(CsvRecord row) {

@@ -74,7 +74,7 @@ final class FileLoad {
     }
 
     private FileRecord.Part value(FileRecord record, CellReader reader) {
-        return completion.value(record, reader, !file.format().equals(Optional.of(FileFormat.WHOLE)));
+        return completion.value(record, reader, file.format().orElse(FileFormat.LINES));
     }
 
     /**

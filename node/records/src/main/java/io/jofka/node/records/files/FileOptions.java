@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param format the one that is given or that other parameters imply
  * @param guess finds it otherwise
  * @param isEdit whether the file is an edit of one stored record
+ * @param emptyDeletes whether empty values are tombstones
  * @param firstLine the number of the first line, which is above 1 for the later parts of a stream
  */
 record FileOptions(
         @Nullable FileFormat format,
         FormatGuess guess,
         boolean isEdit,
+        boolean emptyDeletes,
         @Nullable Charset encoding,
         @Nullable String keySeparator,
         @Nullable String keyField,
@@ -36,6 +38,9 @@ record FileOptions(
     private static final List<String> OF_TABLES =
             List.of("delimiter", "headerLine", "columns", "quotes", "rename", "drop", "null");
     private static final List<String> OF_CELLS = List.of("decimalSeparator", "dateOrder", "timeZone");
+
+    static final String TOMBSTONES_RULE =
+            "is only for the formats lines, json and whole, and for tables with the column _value";
 
     /** Where the table is in a CSV file. */
     record Table(
@@ -64,6 +69,7 @@ record FileOptions(
                 format,
                 new FormatGuess(params, mediaType),
                 params.has("original"),
+                params.flag("tombstones").orElse(false),
                 parse(params, "encoding", Charset::forName, "an encoding such as windows-1252"),
                 params.text("keySeparator", 1_000)
                         .map(text -> text.replace("\\t", "\t").replace("\\0", "\0"))
@@ -151,11 +157,7 @@ record FileOptions(
                 format == FileFormat.WHOLE,
                 "is not for the format whole, which stores the bytes unchanged");
         rejectIf(params, "key", hasKeys, "is for records without keys, so it excludes a key separator and a key field");
-        rejectIf(
-                params,
-                "tombstones",
-                format.isTable() || format == FileFormat.VALUES,
-                "is only for the formats lines, json and whole");
+        rejectIf(params, "tombstones", format == FileFormat.VALUES, TOMBSTONES_RULE);
         rejectIf(
                 params,
                 "repartition",

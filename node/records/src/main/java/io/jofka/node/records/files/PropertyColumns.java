@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PropertyColumns {
     static final String KEY = "_key";
     static final String VALUE = "_value";
+    static final String TOMBSTONE = "_tombstone";
 
     /** With these, a file gives its records back. */
     static final List<String> DEFAULT = List.of(
@@ -30,7 +31,8 @@ final class PropertyColumns {
             "_headers",
             "_partitionCount",
             "_keySchema",
-            "_valueSchema");
+            "_valueSchema",
+            TOMBSTONE);
 
     /** Begins a key or value that is no text, or that begins like this itself. */
     static final String BASE64 = "base64:";
@@ -101,10 +103,30 @@ final class PropertyColumns {
         return index == null ? "" : row.text(index);
     }
 
-    /** @param name {@link #KEY} or {@link #VALUE} */
+    /**
+     * Whether the row deletes its key. An empty cell alone never does, since it can be an empty value.
+     *
+     * @param emptyDeletes whether the request says that an empty cell of the value does
+     */
+    boolean isTombstone(CsvTable.Row row, boolean emptyDeletes, Notes notes) {
+        Integer value = indexes.get(VALUE);
+        if (CsvDump.isTombstone(TOMBSTONE, text(row, TOMBSTONE), text(row, VALUE))) {
+            return true;
+        } else if (value == null || !row.isNull(value)) {
+            return false;
+        } else if (!emptyDeletes && !indexes.containsKey(TOMBSTONE)) {
+            notes.doubt(
+                    "The empty cell of _value can be a tombstone, which deletes its key, or an empty value, which is stored"
+                            + " if you accept the row. A column _tombstone with true tells them apart.",
+                    "tombstones=true");
+        }
+        return emptyDeletes;
+    }
+
+    /** @param name {@link #KEY} or, unless the row is a tombstone, {@link #VALUE} */
     FileRecord.Part part(CsvTable.Row row, String name, Notes notes) {
         Integer index = indexes.get(name);
-        if (index == null || row.isNull(index)) {
+        if (index == null || (row.isNull(index) && name.equals(KEY))) {
             return FileRecord.Part.stored(null, null);
         }
         row.doubtIfRounded(index, notes);

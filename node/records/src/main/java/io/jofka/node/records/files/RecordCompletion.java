@@ -134,10 +134,11 @@ final class RecordCompletion {
     }
 
     /** The value that the node gets to encode. Its kind is {@code STORED} if there is nothing to encode. */
-    FileRecord.Part value(FileRecord record, CellReader cells, boolean hasCells) {
+    FileRecord.Part value(FileRecord record, CellReader cells, FileFormat format) {
         FileRecord.Part value = record.value();
         byte[] bytes = value.bytes();
-        if (bytes == null || (sendsTombstones && bytes.length == 0)) {
+        // a table tells its tombstones from empty text in quotes itself
+        if (bytes == null || (sendsTombstones && bytes.length == 0 && !format.isTable())) {
             return new FileRecord.Part(null, FileRecord.Kind.STORED);
         } else if (value.kind() == FileRecord.Kind.STORED || value.kind() == FileRecord.Kind.DECODED) {
             return value;
@@ -155,7 +156,7 @@ final class RecordCompletion {
                     Problem.of(Fault.INVALID_RECORD, notJson.problem().detail())));
         }
         return new FileRecord.Part(
-                RawJson.isNull(bytes) ? null : hasCells ? cells.readMembers(bytes) : bytes,
+                RawJson.isNull(bytes) ? null : format == FileFormat.WHOLE ? bytes : cells.readMembers(bytes),
                 value.kind(),
                 schemaId,
                 message);

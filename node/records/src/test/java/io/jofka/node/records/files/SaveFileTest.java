@@ -1,6 +1,7 @@
 package io.jofka.node.records.files;
 
 import static io.jofka.node.records.files.FileTopic.utf8;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -9,10 +10,12 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.records.DataServer;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +91,63 @@ class SaveFileTest {
     }
 
     @Test
+    void tombstonesAndEmptyValuesSurviveASpreadsheet() {
+        topic.load(utf8("gone:"), "keySeparator=:&tombstones=true");
+        topic.load(utf8("empty:"), "keySeparator=:");
+
+        for (String save : List.of("", "raw=true", "columns=_key,_value,_tombstone")) {
+            FileTopic copy = new FileTopic(SERVER);
+            copy.load(utf8(topic.save(save).body().replace("\"", "").replace("true", "WAHR")), "");
+            assertThat(save, copy.records(), contains("gone=null", "empty="));
+        }
+    }
+
+    @Test
+    void anEmptyCellDeletesOnlyOnRequest() {
+        byte[] file = utf8("_key,_value\na,\nb,\"\"\n");
+        FileTopic accepting = new FileTopic(SERVER);
+
+        assertThat(topic.rejection(file, ""), containsString("[\"tombstones=true\",\"acceptDoubtful=true\"]"));
+        assertThat(topic.rejection(utf8("id,n\na,1\n"), "format=csv&tombstones=true"), containsString("_value"));
+        topic.load(file, "tombstones=true");
+        accepting.load(file, "acceptDoubtful=true");
+        assertThat(topic.records(), contains("a=null", "b="));
+        assertThat(accepting.records(), contains("a=", "b="));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "_key,_value,_tombstone\nk,v,true\n",
+                "_key,n,_tombstone\nk,1,true\n",
+                "_key,_value,_tombstone\nk,,maybe\n",
+                "topic,partition,offset,timestamp,key,value,headers,tombstone,keyBase64,valueBase64\nt,0,0,,k,v,,true,,\n"
+            })
+    void anUnclearTombstoneIsRejected(String file) {
+        assertThat(topic.rejection(utf8(file), ""), containsString("tombstone"));
+    }
+
+    /** Every combination of cells that a load could take for a gap, a mark or the header. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "größe", "a,b", "größe,a-b"})
+    void noRowOfMembersIsLost(String columns) {
+        List<String> values = List.of("");
+        for (String name : columns.split(",", -1)) {
+            values = values.stream()
+                    .flatMap(start -> Stream.of("null", "\"\"", "\" \"", "\"\\\\N\"", '"' + name + '"')
+                            .map(member -> start + (start.isEmpty() ? "{\"" : ",\"") + name + "\":" + member))
+                    .toList();
+        }
+        values = values.stream().map(value -> value + "}").toList();
+        topic.load(utf8(String.join("\n", values)), "");
+        FileTopic copy = new FileTopic(SERVER);
+
+        copy.load(
+                utf8(topic.save("columns=" + URLEncoder.encode(columns, UTF_8)).body()), "format=csv");
+        assertThat(copy.records(), is(values));
+    }
+
+    @Test
     void columnsKeepNullsEmptyTextsAndTextThatALoadWouldDoubt() {
         List<String> values =
                 List.of("{\"a\":\"Total\",\"b\":null}", "{\"a\":\"\",\"b\":\"\"}", "{\"a\":null,\"b\":\"x\"}");
@@ -131,7 +191,8 @@ class SaveFileTest {
             "2026-01-31T08:00:00Z",0,1,k,,
             """})
     void filesOfEarlierReleasesLoad(String file) {
-        topic.load(utf8(file), "");
+        // only its dumps tell a tombstone from an empty value
+        topic.load(utf8(file), file.startsWith("_") ? "tombstones=true" : "");
 
         assertThat(topic.records(), contains("[h=1]{\"n\":1}", "k=null"));
     }

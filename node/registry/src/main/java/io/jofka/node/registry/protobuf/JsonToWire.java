@@ -152,6 +152,8 @@ final class JsonToWire {
         int start = out.length();
         List<Span> spans = new ArrayList<>();
         boolean ordered = true;
+        // the members of oneofs that a row has a cell for, and whether it is empty
+        Map<Field, Boolean> choices = coerce ? new HashMap<>() : Map.of();
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
             if (inAny && name.equals(TYPE)) {
@@ -164,6 +166,9 @@ final class JsonToWire {
                                         type.name(),
                                         JsonScalars.formatChoices(Arrays.asList(type.fields), each -> each.name)))
                         .within(name);
+            }
+            if (coerce && field.oneof >= 0 && !at(JsonToken.VALUE_NULL)) {
+                choices.put(field, at(JsonToken.VALUE_STRING) && parser.getTextLength() == 0);
             }
             int from = out.length();
             try {
@@ -178,12 +183,34 @@ final class JsonToWire {
             ordered &= spans.isEmpty() || spans.getLast().field().number < field.number;
             spans.add(new Span(field, from, out.length()));
         }
-        if (!ordered) {
+        if ((coerce && addEmptyChoices(choices, spans)) || !ordered) {
             sort(start, spans);
         }
         if (type.oneofs > 0 || !type.required.isEmpty()) {
             checkPresence(type, spans);
         }
+    }
+
+    /**
+     * Some files have empty text for all members of a oneof that are not set, so it is a value only if the others are null.
+     * Returns whether it has written any.
+     */
+    private boolean addEmptyChoices(Map<Field, Boolean> choices, List<Span> spans) {
+        int end = out.length();
+        choices.forEach((field, isEmpty) -> {
+            if (isEmpty
+                    && takesEmptyString(field)
+                    && choices.keySet().stream()
+                                    .filter(other -> other.oneof == field.oneof)
+                                    .count()
+                            == 1) {
+                int from = out.length();
+                parse("\"\"", types, out, encoder -> encoder.member(field, 1));
+                spans.removeIf(span -> span.field().number == field.number && span.from() == span.to());
+                spans.add(new Span(field, from, out.length()));
+            }
+        });
+        return out.length() > end;
     }
 
     private void sort(int start, List<Span> spans) {
@@ -220,7 +247,7 @@ final class JsonToWire {
     /** A CSV cell in a top-level field. */
     private void cell(Field field) throws IOException {
         String text = parser.getText();
-        // A file has a column for every member of a oneof, and leaves all but one empty.
+        // whether empty text sets a member of a oneof depends on the other cells
         if (text.isEmpty() && (!takesEmptyString(field) || field.oneof >= 0)) {
             return;
         }

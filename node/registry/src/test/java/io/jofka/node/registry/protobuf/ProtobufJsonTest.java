@@ -167,6 +167,14 @@ class ProtobufJsonTest {
     }
 
     @Test
+    void anEmptyCellSetsAMemberOfAOneofIfTheOthersAreNull() {
+        assertThat(
+                encode(SCHEMA, "{'i':'1','x':'','y':null,'d':'1s'}", null, true),
+                is(encode(SCHEMA, "{'i':1,'x':'','d':'1s'}")));
+        assertThat(encode(SCHEMA, "{'x':'','y':''}", null, true), is(encode(SCHEMA, "{}")));
+    }
+
+    @Test
     void proto2HasRequiredFieldsClosedEnumsGroupsAndExtensions() {
         ParsedSchema rich = schema(ProtobufSchemaTest.RICH);
         String json = "{'by_name':{},'g':{'u':'1'},'[a.b.more]':[-1]}";
