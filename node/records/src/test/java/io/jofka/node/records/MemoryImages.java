@@ -5,6 +5,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionCounts;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class MemoryImages implements MetadataImages {
 
     private volatile Map<String, TopicImage> topics = Map.of();
     private volatile Map<String, String> clusterConfigs = Map.of();
+    private volatile FeatureTable partitionCounts = FeatureTable.EMPTY;
     private volatile long index = 1;
 
     /** Creates the topic, or replaces its partitions and configuration. */
@@ -39,6 +41,14 @@ public final class MemoryImages implements MetadataImages {
         topics = next;
         index++;
         return image;
+    }
+
+    /** Adds partitions, and remembers the earlier count as the controller does. */
+    public synchronized void grow(String name, int partitions) {
+        TopicImage old = current().topic(name).orElseThrow();
+        var change = PartitionCounts.ofGrowth(current(), old);
+        partitionCounts = partitionCounts.with(change.revision(), change.rows());
+        topic(name, partitions, old.configs());
     }
 
     /** Sets the dynamic configuration of all nodes. */
@@ -119,7 +129,7 @@ public final class MemoryImages implements MetadataImages {
 
             @Override
             public FeatureTable table(String name) {
-                return FeatureTable.EMPTY;
+                return name.equals(PartitionCounts.TABLE) ? partitionCounts : FeatureTable.EMPTY;
             }
 
             @Override

@@ -15,6 +15,7 @@ import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.PartitionCounts;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
@@ -74,6 +75,7 @@ record TopicDecisions(
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
                             configs.features().forEach(feature -> feature.deleteTopic(image, topic, records));
                             records.addAll(BalanceDecisions.changePins(image, topic.id(), BitSet::clear));
+                            PartitionCounts.ofDeletion(image, topic.id()).ifPresent(records::add);
                             yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
                         }
                     });
@@ -195,6 +197,7 @@ record TopicDecisions(
                         Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
             int first = topic.get().partitions().size();
+            batch.addRecord(PartitionCounts.ofGrowth(batch.image, topic.get()));
             batch.addPartitions(topic.get().id(), first, assignment, partitions);
             if (!growth.assignment().isEmpty()) {
                 batch.pin(topic.get().id(), first, growth.totalPartitions());
@@ -243,10 +246,12 @@ record TopicDecisions(
         }
 
         void pin(UUID id, int first, int end) {
-            for (MetadataRecord record : BalanceDecisions.changePins(image, id, pins -> pins.set(first, end))) {
-                records.add(record);
-                bytes += RecordCodec.bytes(record).length;
-            }
+            BalanceDecisions.changePins(image, id, pins -> pins.set(first, end)).forEach(this::addRecord);
+        }
+
+        void addRecord(MetadataRecord record) {
+            records.add(record);
+            bytes += RecordCodec.bytes(record).length;
         }
 
         void addPartitions(UUID id, int first, List<List<Integer>> assignment, PartitionDecisions partitions) {

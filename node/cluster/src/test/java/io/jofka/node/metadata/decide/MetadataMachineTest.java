@@ -27,6 +27,7 @@ import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionCounts;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.HashMap;
@@ -311,6 +312,20 @@ class MetadataMachineTest {
         assertThat(growth(new PartitionIncrease("a", 4, List.of(List.of(1)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
         assertThat(growth(new PartitionIncrease("a", 5, List.of(List.of(1, 2)))), is(Fault.INVALID_REPLICA_ASSIGNMENT));
         assertThat(growth(new PartitionIncrease("nope", 5, List.of())), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
+    }
+
+    @Test
+    void earlierPartitionCountsAreKnownUntilTheTopicIsDeleted() {
+        accepted(cluster.create(cluster.topic("a", 2, 1)));
+        accepted(cluster.create(cluster.topic("b", 1, 1)));
+        cluster.run(new GrowTopics(
+                List.of(new PartitionIncrease("a", 3, List.of()), new PartitionIncrease("b", 4, List.of()))));
+        cluster.run(new GrowTopics(List.of(new PartitionIncrease("a", 9, List.of()))));
+
+        assertThat(PartitionCounts.of(cluster.image, cluster.image.topic("a").orElseThrow()), is(List.of(2, 3, 9)));
+        assertThat(PartitionCounts.of(cluster.image, cluster.image.topic("b").orElseThrow()), is(List.of(1, 4)));
+        cluster.run(new DeleteTopics(List.of(byName("a"), byName("b"))));
+        assertThat(cluster.image.table(PartitionCounts.TABLE).bytes(), is(0L));
     }
 
     @Test

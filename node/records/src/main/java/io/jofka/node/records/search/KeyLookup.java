@@ -5,14 +5,18 @@ import io.jofka.api.batch.Partitioner;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.FetchOutcome.Rejected;
 import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.PartitionCounts;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.records.read.Position;
+import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,17 +25,18 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the newest committed record of a key. A key moves when partitions are added or its producer changes, so it compares all
- * partitions, and the newest timestamp wins. Each is scanned only back to the time of the best match so far.
+ * partitions. The {@link KeyPlacement} decides between them or, if it cannot, the timestamp. Where only that can, a partition is
+ * scanned only back to the time of the best match so far.
  *
  * <p>It takes two passes. The second covers what was appended during the first, because compaction may meanwhile have
  * removed the record that the first pass would have found. Serves one request; not thread-safe.
@@ -39,11 +44,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyLookup {
     private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_KEY = 4_096;
+    private static final int NEIGHBOURS = 16;
     private final SearchContext node;
     private final TopicImage topic;
     private final WindowScanner scanner;
     private final StoredKey key;
     private final List<Integer> partitions;
+    private final List<Integer> partitionCounts;
     private final boolean awaitsHidden;
     /** Tells whether a cursor belongs to this key and these partitions. */
     private final long fingerprint;
@@ -63,9 +70,11 @@ final class KeyLookup {
         this.scanner = new WindowScanner(node, budget, key, Isolation.READ_COMMITTED, TimeRange.ALL);
         this.mismatch = params.has("key") ? key.mismatch(node.data(), topic.name()) : Optional.empty();
         this.partitions = partitions(topic.partitions().size(), params);
+        this.partitionCounts = PartitionCounts.of(node.images().current(), topic);
         this.awaitsHidden = !params.has("isolation");
         String _ = params.choice("isolation", "readCommitted", "readCommitted");
-        this.fingerprint = crc((Arrays.deepToString(key.encodings) + partitions).getBytes(StandardCharsets.UTF_8));
+        this.fingerprint =
+                KeyPlacement.crc((Arrays.deepToString(key.encodings) + partitions).getBytes(StandardCharsets.UTF_8));
         this.deadlineNanos = node.data().clock().nanos()
                 + TimeUnit.MILLISECONDS.toNanos(params.integer("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
         params.text("cursor").ifPresent(this::resume);
@@ -91,12 +100,6 @@ final class KeyLookup {
         return params.text("partition").orElse("all").equals("all")
                 ? IntStream.range(0, count).boxed().toList()
                 : List.of(params.integer("partition", 0, count - 1, 0));
-    }
-
-    private static long crc(byte[] bytes) {
-        CRC32 crc = new CRC32();
-        crc.update(bytes);
-        return crc.getValue();
     }
 
     private void resume(String text) {
@@ -197,7 +200,7 @@ final class KeyLookup {
                 throw new ProblemException(Fault.SEARCH_INCOMPLETE, "The search has timed out.");
             }
             BackwardScan scan = open.remove();
-            if (best != null && narrowed.add(scan)) {
+            if (best != null && narrowed.add(scan) && !mayHaveGotKeyByGrowth(scan)) {
                 skipOlder(scan.position, best.match().record().timestampMs());
             }
             if (scan.isOpen()) {
@@ -223,15 +226,56 @@ final class KeyLookup {
         }
     }
 
+    private KeyPlacement placement(BackwardScan found) {
+        ByteBuffer stored = Objects.requireNonNull(found.match().record().key());
+        return KeyPlacement.of(stored, found.position.partition().partition(), partitionCounts);
+    }
+
+    /** The keys around a match show which partitioner its producers have. */
+    private long evidenceOfLibrdkafka(BackwardScan found) {
+        scanner.budget.checkCancelled();
+        node.refreshOffsets(List.of(found.position));
+        PartitionOffsets offsets = found.position.offsets();
+        int partition = found.position.partition().partition();
+        long offset = found.match().record().offset();
+        IntStream.Builder evidence = IntStream.builder();
+        boolean _ = new RecordLookup(node.data(), node.log().fetch())
+                .read(
+                        topic,
+                        partition,
+                        Math.max(offsets.logStartOffset(), offset - NEIGHBOURS),
+                        Math.min(offsets.lastStableOffset() - 1, offset + NEIGHBOURS),
+                        record -> Optional.ofNullable(record.key())
+                                .map(other -> KeyPlacement.of(other, partition, partitionCounts))
+                                .ifPresent(other -> evidence.add(other.evidenceOfLibrdkafka())));
+        return evidence.build().sum();
+    }
+
+    /** A record of such a partition can be the newest whatever its timestamp. */
+    private boolean mayHaveGotKeyByGrowth(BackwardScan scan) {
+        int partition = scan.position.partition().partition();
+        return Arrays.stream(key.encodings)
+                .anyMatch(bytes -> KeyPlacement.of(ByteBuffer.wrap(bytes), partition, partitionCounts)
+                        .needsMoreThan(partitionCounts.getFirst()));
+    }
+
     private BackwardScan keepNewer(BackwardScan one, BackwardScan other) {
-        boolean keepsOne = Comparator.<BackwardScan>comparingLong(
+        int order = partitionCounts.size() == 1
+                ? 0
+                : placement(one)
+                        .order(placement(other), () -> evidenceOfLibrdkafka(one) + evidenceOfLibrdkafka(other) > 0);
+        boolean keepsOne = order == 0 ? isLaterByTime(one, other) : order > 0;
+        (keepsOne ? other : one).discard();
+        return keepsOne ? one : other;
+    }
+
+    private boolean isLaterByTime(BackwardScan one, BackwardScan other) {
+        return Comparator.<BackwardScan>comparingLong(
                                 scan -> scan.match().record().timestampMs())
                         .thenComparingInt(
                                 scan -> -rank(scan.position.partition().partition()))
                         .compare(one, other)
                 > 0;
-        (keepsOne ? other : one).discard();
-        return keepsOne ? one : other;
     }
 
     /**
@@ -244,7 +288,7 @@ final class KeyLookup {
             for (byte[] bytes : key.encodings) {
                 if (Partitioner.forKey(bytes, count) == partition) {
                     return rank;
-                } else if (crc(bytes) % count == partition) {
+                } else if (KeyPlacement.crc(bytes) % count == partition) {
                     return rank + 1;
                 }
                 rank += 2;
