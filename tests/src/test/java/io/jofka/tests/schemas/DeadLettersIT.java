@@ -122,6 +122,25 @@ class DeadLettersIT {
     }
 
     @Test
+    void aLetterWhoseEditIsStoredCountsAsSent() {
+        TypedTopic target = TypedTopic.create(node.api(), "repairs", 1, "");
+        TypedTopic dead = TypedTopic.create(node.api(), "repairs-dlt", 1, "");
+        String letter = letter("repairs", 9_999, "02");
+        dead.produce(letter, letter, letter, letter).orFail();
+        String edit = "{'records':[{'value':'repaired'}]}";
+        target.post("/records?original=repairs-dlt:0:0", edit).orFail();
+        target.with("Idempotency-Key", "edit")
+                .post("/records?original=repairs-dlt:0:1", edit)
+                .orFail();
+        target.post("/records/file?format=whole&original=repairs-dlt:0:2", "repaired")
+                .orFail();
+        target.post("/records?dryRun=true&original=repairs-dlt:0:3", edit).orFail();
+
+        JsonNode copy = dead.post("/records/copy", "{'target':'repairs'}").json();
+        assertThat(copy.path("sentBefore") + " " + copy.path("copied"), is("3 1"));
+    }
+
+    @Test
     void aCopyFiltersWithTheReaderVersionOfItsSearch() {
         TypedTopic topic = TypedTopic.create(node.api(), "renamed", 1, "'schema.value':'full'");
         topic.register("-value", order(""));

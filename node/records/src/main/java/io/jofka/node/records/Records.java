@@ -4,6 +4,7 @@ import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.records.convert.ConversionRoutes;
 import io.jofka.node.records.copy.CopyRoute;
+import io.jofka.node.records.copy.SentLetters;
 import io.jofka.node.records.files.LoadRoute;
 import io.jofka.node.records.files.SaveRoute;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
@@ -81,7 +82,13 @@ public final class Records implements NodeFeature {
         TopicTargets targets =
                 new TopicTargets(platform.images(), platform.metadata().configs(), platform.data()::isHeld);
         ProduceRoutes produce = new ProduceRoutes(
-                platform.data(), targets, platform.images(), log, platform.producerIds(), idempotency, sticky);
+                platform,
+                targets,
+                idempotency,
+                sticky,
+                (target, letter) -> new SentLetters(
+                                platform.images(), platform.metadata().tables(), log.offsets(), target, 0)
+                        .addEdited(letter));
         register(extensions.routes(), produce);
         this.compatible =
                 new CompatibleProduce(platform.data(), targets, log.produce(), platform.producerIds(), sticky);

@@ -22,10 +22,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead letters that were copied to a topic, as a table in the metadata with one bit for each offset. They are recorded after
+ * The dead letters that were copied to a topic or edited for it, as a table in the metadata with one bit for each offset. They are recorded after
  * they are stored, so a crash never skips one. Serves one request; not thread-safe.
  */
-final class SentLetters {
+public final class SentLetters {
     private static final String TABLE = "sent-letters";
     private static final long MAX_BYTES = 16L << 20;
     private static final int OFFSETS_PER_ROW = 1_024;
@@ -52,7 +52,7 @@ final class SentLetters {
     }
 
     /** @param request a hash of the idempotency key, or 0 without one */
-    SentLetters(MetadataImages images, TableAdmin tables, OffsetService offsets, UUID target, long request) {
+    public SentLetters(MetadataImages images, TableAdmin tables, OffsetService offsets, UUID target, long request) {
         this.images = images;
         this.tables = tables;
         this.offsets = offsets;
@@ -141,6 +141,19 @@ final class SentLetters {
 
     /** Records letters that are stored, or throws a problem. */
     void add(List<CopiedRecord> letters) {
+        add(letters, "The dead letters are stored, but not yet recorded as sent. Repeat the request. ");
+    }
+
+    /** Records a letter whose edit is stored, or throws a problem. A full table does not prevent the edit. */
+    public void addEdited(CopiedRecord letter) {
+        if (hasRoomFor(List.of(letter))) {
+            add(
+                    List.of(letter),
+                    "The edit is stored, but its dead letter is not recorded as sent, so a copy would send it again. ");
+        }
+    }
+
+    private void add(List<CopiedRecord> letters, String ifUnrecorded) {
         String why = "No active controller has responded.";
         for (int attempt = 0; attempt < ATTEMPTS && images.catchUp(TIMEOUT_MS); attempt++) {
             FeatureTable before = images.current().table(TABLE);
@@ -156,9 +169,7 @@ final class SentLetters {
                 break;
             }
         }
-        throw new ProblemException(
-                Fault.OUTCOME_UNKNOWN,
-                "The dead letters are stored, but not yet recorded as sent. Repeat the request. " + why);
+        throw new ProblemException(Fault.OUTCOME_UNKNOWN, ifUnrecorded + why);
     }
 
     /** The rows of these letters, and the removal of rows that are no longer needed. */

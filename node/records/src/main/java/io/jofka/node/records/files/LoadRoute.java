@@ -3,6 +3,7 @@ package io.jofka.node.records.files;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.records.produce.ChunkedProduce;
+import io.jofka.node.records.produce.OriginalRecord;
 import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
@@ -63,6 +64,7 @@ public record LoadRoute(DataContext context, ProduceRoutes produce, Path directo
                     throw new ProblemException(found.get());
                 } else if (!isDryRun && load.count() > 0) {
                     load.store(digest);
+                    chunks.original().ifPresent(OriginalRecord::markAsSent);
                 }
                 return found;
             });

@@ -5,7 +5,9 @@ import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.DeadLetterOrigin;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.rest.CallerAccess;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,13 +46,18 @@ public final class OriginalRecord {
             ByteBuffer json, int schemaId, @Nullable String message) {}
 
     private final String topic;
+    private final UUID topicId;
+    private final Consumer<CopiedRecord> onSent;
     private final int partition;
     private final LogRecord record;
     private final int maxJsonDepth;
     private final Map<RecordPart, Decoded> decoded = new EnumMap<>(RecordPart.class);
 
-    private OriginalRecord(DataContext context, String topic, int partition, LogRecord record) {
-        this.topic = topic;
+    private OriginalRecord(
+            DataContext context, TopicImage source, int partition, LogRecord record, Consumer<CopiedRecord> onSent) {
+        this.topic = source.name();
+        this.topicId = source.id();
+        this.onSent = onSent;
         this.partition = partition;
         this.record = record;
         this.maxJsonDepth = context.limits().maxJsonDepth();
@@ -71,8 +80,13 @@ public final class OriginalRecord {
         }
     }
 
-    /** Reads the record at {@code [TOPIC:]PARTITION:OFFSET}, or throws a problem. */
-    static OriginalRecord read(RecordLookup records, MetadataImages images, String address, String target) {
+    /**
+     * Reads the record at {@code [TOPIC:]PARTITION:OFFSET}, or throws a problem.
+     *
+     * @param onSent gets a dead letter once its edit is stored
+     */
+    static OriginalRecord read(
+            RecordLookup records, MetadataImages images, String address, String target, Consumer<CopiedRecord> onSent) {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
             throw ProblemException.parameter(
@@ -81,12 +95,18 @@ public final class OriginalRecord {
         String topic = Objects.requireNonNullElse(parts.group(1), target);
         int partition = Integer.parseInt(parts.group(2));
         CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic);
-        return new OriginalRecord(
-                records.context(),
-                topic,
-                partition,
-                records.require(
-                        TopicLookup.find(images, topic), partition, Long.parseLong(parts.group(3)), "?original"));
+        TopicImage source = TopicLookup.find(images, topic);
+        LogRecord record = records.require(source, partition, Long.parseLong(parts.group(3)), "?original");
+        return new OriginalRecord(records.context(), source, partition, record, onSent);
+    }
+
+    /** Call when the edit is stored, before the response, so that no later copy sends a dead letter again. May throw a problem. */
+    public void markAsSent() {
+        if (DeadLetterOrigin.of(record.headers())
+                .filter(origin -> !origin.topic().equals(topic))
+                .isPresent()) {
+            onSent.accept(new CopiedRecord(new TopicPartition(topicId, partition), record, -1));
+        }
     }
 
     public List<RecordHeader> headers() {

@@ -31,6 +31,8 @@ public record ProduceResults(ResponseSender responses) {
         int failed = countFailed(records, outcomes);
         if (failed > 0 && failed == records.size()) {
             throw new ProblemException(requestProblem(records, outcomes));
+        } else if (failed == 0 && records.size() > 0) {
+            call.encoding().original().ifPresent(OriginalRecord::markAsSent);
         }
         JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
         boolean isAcknowledged = call.options().acks() != Acks.NONE;

@@ -6,9 +6,10 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.read.RecordLookup;
 import io.jofka.node.rest.Parameters;
@@ -19,8 +20,11 @@ import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.server.Platform;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
@@ -51,18 +55,20 @@ public final class ProduceRoutes {
     private final ProducerCreation producers;
     private final MetadataImages images;
     private final RecordLookup lookup;
+    private final BiConsumer<UUID, CopiedRecord> sentLetters;
 
+    /** @param sentLetters records that the edit of a dead letter is stored in the topic with this id, or throws a problem */
     public ProduceRoutes(
-            DataContext context,
+            Platform platform,
             TopicTargets topics,
-            MetadataImages images,
-            PartitionServices partitions,
-            ProducerIds producerIds,
             IdempotencyService idempotency,
-            StickyPartitions sticky) {
-        this.context = context;
+            StickyPartitions sticky,
+            BiConsumer<UUID, CopiedRecord> sentLetters) {
+        PartitionServices partitions = platform.partitions();
+        this.context = platform.data();
         this.topics = topics;
-        this.images = images;
+        this.images = platform.images();
+        this.sentLetters = sentLetters;
         this.lookup = new RecordLookup(context, partitions.fetch());
         this.limits = context.limits();
         this.traces = context.traces();
@@ -82,7 +88,7 @@ public final class ProduceRoutes {
         this.events = new CloudEventRecords(limits, true);
         this.lines = new StreamProduce(context, topics, sticky, appends);
         this.batches = new BatchProduce(context, appends, inTransaction);
-        this.producers = new ProducerCreation(producerIds, context.responses());
+        this.producers = new ProducerCreation(platform.producerIds(), context.responses());
     }
 
     /** @param partition -1 for the whole topic */
@@ -113,10 +119,13 @@ public final class ProduceRoutes {
     }
 
     private void readOriginal(ProduceCall call, Parameters params) {
-        params.text("original")
-                .ifPresent(address -> call.encoding()
-                        .setOriginal(OriginalRecord.read(
-                                lookup, images, address, call.target().topic().name())));
+        params.text("original").ifPresent(address -> {
+            TopicImage target = call.target().topic();
+            // a letter must not count as sent if its edit may never be stored, or may be aborted
+            boolean isFinal = call.options().acks() != Acks.NONE && !TransactionalProduce.isTransactional(call);
+            Consumer<CopiedRecord> onSent = isFinal ? letter -> sentLetters.accept(target.id(), letter) : _ -> {};
+            call.encoding().setOriginal(OriginalRecord.read(lookup, images, address, target.name(), onSent));
+        });
     }
 
     /** Begins a request that stores a file. It leaves the response to the caller. */
