@@ -378,7 +378,8 @@ paths:
       tags: [Records]
       summary: Read the newest committed record of a key
       description: |
-        Scans all partitions backwards, and the newest timestamp wins. Responds with 404 `UNKNOWN_KEY` or, for a tombstone,
+        Scans all partitions backwards. The one to which a growth of the topic has moved the key wins, and otherwise the
+        newest timestamp. Responds with 404 `UNKNOWN_KEY` or, for a tombstone,
         `KEY_DELETED`. After `timeoutMs`, or if an open transaction hides a record of the key for five seconds, it responds
         with 503 `SEARCH_INCOMPLETE`; repeat the request with the `cursor` of that problem.
       parameters:
@@ -479,7 +480,7 @@ paths:
         - {name: repartition, in: query, description: "Whether the keys of saved records choose their partitions. By default they do, unless the file shows that their topic had as many partitions", schema: {type: boolean}}
         - {name: acceptDoubtful, in: query, description: "Load what looks damaged or like no record, such as short rows, totals, rounded ids, a table without rows, or a dump that ends early", schema: {type: boolean}}
         - {name: header, in: query, description: "NAME=VALUE adds a header to all records", style: form, explode: true, schema: {type: array, maxItems: 1000, items: {type: string}}}
-        - {name: tombstones, in: query, description: "Store empty values as tombstones", schema: {type: boolean}}
+        - {name: tombstones, in: query, description: "Store empty values as tombstones. In a table, these are the empty cells of _value without quotes", schema: {type: boolean}}
         - {name: valueSchemaId, in: query, description: "Encode the values with this schema", schema: {type: integer, format: int32, minimum: 0}}
         - {name: valueMessage, in: query, description: "Protobuf message of the values. Required if a value fits several", schema: {type: string, minLength: 1, maxLength: 1000}}
         - {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
@@ -512,7 +513,7 @@ paths:
       parameters:
         - {name: type, in: query, description: "By default CSV, or what Accept asks for", schema: {type: string, enum: [csv, json]}}
         - {name: raw, in: query, description: "Save the stored bytes, as a dump that loads again", schema: {type: boolean, default: false}}
-        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers, _partitionCount, _keySchema, _valueSchema and _topic. By default all of these but _topic, which load as the same records", schema: {type: string, maxLength: 8192}}
+        - {name: columns, in: query, description: "Of CSV, separated by commas: members of the values such as customer.id, and _timestamp, _partition, _offset, _key, _value, _headers, _partitionCount, _keySchema, _valueSchema, _tombstone and _topic. By default all of these but _topic, which load as the same records", schema: {type: string, maxLength: 8192}}
         - {name: heading, in: query, description: "Whether CSV has a row with the names of its columns", schema: {type: boolean}}
         - {name: spreadsheet, in: query, description: "Write CSV with a byte order mark, and so that a spreadsheet keeps cells such as 007 as text", schema: {type: boolean}}
         - {name: records, in: query, description: "Save these records instead of a search, as PARTITION:OFFSET or PARTITION:FIRST-LAST, separated by commas", schema: {type: string, maxLength: 8192}}
@@ -3579,7 +3580,7 @@ components:
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data with the schema that its id names, if the caller may read that. schema also decodes what may be a number of eight bytes, and always says why data does not decode. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
     Encode: {name: encode, in: query, description: "Encode keys and values if the topic has a subject, although it requires no schema", schema: {type: boolean, default: true}}
-    Longs: {name: longs, in: query, description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON", schema: {type: string, enum: [auto, number, string], default: auto}}
+    Longs: {name: longs, in: query, description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With schema, all those of Avro are. With string, such numbers of any JSON are too", schema: {type: string, enum: [auto, number, string, schema], default: auto}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
@@ -4256,7 +4257,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
+        longs: {type: string, enum: [auto, number, string, schema], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With schema, all those of Avro are. With string, such numbers of any JSON are too. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
@@ -4521,7 +4522,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
+        longs: {type: string, enum: [auto, number, string, schema], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With schema, all those of Avro are. With string, such numbers of any JSON are too. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
@@ -4617,7 +4618,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [auto, number, string], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With string, all those of Avro are, and so are such numbers of any JSON. Defaults to auto"}
+        longs: {type: string, enum: [auto, number, string, schema], description: "How longs and decimals of keys and values are written. With auto, those of a schema are strings if JavaScript would round them. With schema, all those of Avro are. With string, such numbers of any JSON are too. Defaults to auto"}
         readerVersion: {type: string, pattern: '^(auto|latest|[1-9][0-9]{0,8})$', description: "Show values with the field names and defaults of this version of their subject: a number or latest"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:

@@ -74,7 +74,7 @@ test('bytes, digits, tombstones and headers come back', async () => {
   const records = await read('kinds', 4);
   assert.deepEqual(
     records.map(({ value }) => value),
-    [new Uint8Array([255, 0]), { id: '9007199254740993' }, null, 'café 😀'],
+    [new Uint8Array([255, 0]), { id: 9007199254740993n }, null, 'café 😀'],
   );
   assert.deepEqual(records[0]?.headers, [{ name: 'a', value: new Uint8Array([254]) }]);
 });

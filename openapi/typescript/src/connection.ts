@@ -1,4 +1,5 @@
 import { describe, fromProblem, inRange, isRetriable, JofkaError } from './errors.js';
+import { parseExactly } from './numbers.js';
 import { toBase64 } from './outgoing.js';
 import type { Problem } from './schemas.js';
 import { backoffMs, pause, withTimeout } from './waiting.js';
@@ -58,7 +59,7 @@ function baseOf(address: string): string {
 
 function parseObject(text: string): Record<string, unknown> {
   try {
-    return Object(JSON.parse(text));
+    return Object(parseExactly(text));
   } catch {
     return {};
   }

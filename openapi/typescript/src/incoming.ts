@@ -34,7 +34,10 @@ export interface IncomingRecord<V = unknown> extends Pick<LogRecord, SchemaMembe
   timestampMs: number;
   /** `null` if the record has no key. */
   key: unknown;
-  /** `null` for a tombstone. Numbers that JavaScript would round, and all longs of Avro, are strings. */
+  /**
+   * `null` for a tombstone. Longs of Avro and Protobuf are strings. Without a schema, a number that JavaScript would round is a
+   * `bigint` or, if it has a fraction or an exponent, a `JSON.rawJSON`.
+   */
   value: V;
   headers: Header[];
 }
@@ -74,7 +77,7 @@ const dataOf = <T>(plain: T | undefined, base64?: string) =>
 /** The parameters of a request that reads records. */
 export function formatsOf({ keyFormat = 'auto', valueFormat = 'auto' }: FormatOptions) {
   const named = (format: Format) => (format === 'bytes' ? 'base64' : format);
-  return { keyFormat: named(keyFormat), valueFormat: named(valueFormat), longs: 'string' } as const;
+  return { keyFormat: named(keyFormat), valueFormat: named(valueFormat), longs: 'schema' } as const;
 }
 
 const misfit = (part: string, base64?: string, format?: Format) =>

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeRecord, type IncomingRecord } from './incoming.js';
+import { parseExactly } from './numbers.js';
 import { encodeRecord, type OutgoingRecord } from './outgoing.js';
 
 const circular: Record<string, unknown> = {};
@@ -16,6 +17,23 @@ test.each<[OutgoingRecord, string]>([
   ],
 ])('record %# is encoded exactly', (record, json) => {
   expect(encodeRecord(record)).toBe(json);
+});
+
+test.each<[string, string]>([
+  ['9007199254740991', 'number'],
+  ['0.30000000000000004', 'number'],
+  ['1e+300', 'number'],
+  ['9007199254740992', 'bigint'],
+  ['-123456789012345678901234567890', 'bigint'],
+  ['"9007199254740993"', 'string'],
+  ['1.000000000000000001', 'object'],
+  ['1e400', 'object'],
+  ['1e-400', 'object'],
+])('%s is read as a %s, and sent as it was', (json, type) => {
+  const record = `{"value":{"n":${json}}}`;
+  const read = parseExactly(record) as { value: { n: unknown } };
+  expect(typeof read.value.n).toBe(type);
+  expect(encodeRecord(read)).toBe(record);
 });
 
 test.each([

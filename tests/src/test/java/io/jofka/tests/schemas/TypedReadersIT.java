@@ -109,6 +109,7 @@ class TypedReadersIT {
         String value = "{'n':1,'id':'1712238412889623555'}";
         topic.produce("{'key':'9007199254740993','value':" + value + "}").orFail();
         assertThat(text(topic.read("&longs=number").at("/0/value")), is("{'n':1,'id':1712238412889623555}"));
+        assertThat(text(topic.read("&longs=schema").at("/0/value")), is(value));
         String record = ("'key':'9007199254740993','keySchemaId':\\d+,'value':\\Q" + value + "\\E").replace('\'', '"');
         Matcher<String> hasRecord = matchesPattern("(?s).*" + record + ".*");
 
@@ -168,7 +169,7 @@ class TypedReadersIT {
         }
         int count = 50;
         topic.produce(TypedRoundTrip.records(new Random(seed), count)).orFail();
-        List<String> formats = List.of("", "&format=schema", "&format=base64", "&longs=string");
+        List<String> formats = List.of("", "&format=schema", "&format=base64", "&longs=string", "&longs=schema");
 
         for (String format : formats) {
             topic.produce(TypedRoundTrip.throughJavaScript(topic.read("&maxRecords=" + count + format)))

@@ -140,6 +140,14 @@ class RoundTripTest {
         assertThat(read(topic, "json").at("/1/value").textValue(), is("null"));
     }
 
+    @Test
+    void longsOfSchemasAsStringsLeaveOtherNumbersAlone() throws Exception {
+        String value = "{\"id\":9007199254740993}";
+        store("large", MAPPER.readTree("[{\"value\":" + value + "}]"));
+
+        assertThat(server.get("/topics/large/records?longs=schema").body(), containsString(value));
+    }
+
     /** A record whose parts have the same bytes as others of another type, with headers that may suggest either. */
     private static ObjectNode confusingRecord(RandomJson random) throws Exception {
         ObjectNode record = MAPPER.createObjectNode().put("timestampMs", random.below(1_000_000));

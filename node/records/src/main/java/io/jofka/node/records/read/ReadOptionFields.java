@@ -37,7 +37,7 @@ public record ReadOptionFields(
         return new RecordFormat(
                 keyFormat == null ? both : style("keyFormat", keyFormat),
                 valueFormat == null ? both : style("valueFormat", valueFormat),
-                RecordFormat.view(BodyFields.choice("longs", longs, List.of("auto", "number", "string")))
+                RecordFormat.view(BodyFields.choice("longs", longs, List.of("auto", "number", "string", "schema")))
                         .as(version()),
                 BodyFields.integer("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
                 false);

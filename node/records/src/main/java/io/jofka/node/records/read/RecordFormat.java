@@ -36,7 +36,7 @@ public record RecordFormat(
         return new RecordFormat(
                 params.has("keyFormat") ? style(params, "keyFormat", "auto") : both,
                 params.has("valueFormat") ? style(params, "valueFormat", "auto") : both,
-                view(params.choice("longs", "auto", "auto", "number", "string"))
+                view(params.choice("longs", "auto", "auto", "number", "string", "schema"))
                         .as(params.text("readerVersion")
                                 .map(text -> VersionPin.ofParameter("readerVersion", text))
                                 .orElse(VersionPin.AUTO)),
@@ -57,6 +57,7 @@ public record RecordFormat(
     static JsonView view(String longs) {
         return switch (longs) {
             case "string" -> JsonView.LONGS_AS_STRINGS;
+            case "schema" -> new JsonView(null, JsonView.Longs.SCHEMA_STRINGS);
             case "number" -> JsonView.PLAIN;
             default -> JsonView.SAFE;
         };

@@ -29,7 +29,7 @@ final class AvroToJson {
         this.out = out;
         this.origin = out.length();
         this.maxBytes = maxBytes;
-        this.longsAsStrings = view.longs() == JsonView.Longs.STRINGS;
+        this.longsAsStrings = view.longs() == JsonView.Longs.STRINGS || view.longs() == JsonView.Longs.SCHEMA_STRINGS;
         this.largeAsStrings = view.longs() == JsonView.Longs.SAFE;
         this.marksUnions = view.marksUnions();
         this.isStandard = view.isStandard();

@@ -353,7 +353,7 @@ public final class JsonSchema implements ParsedSchema {
             quoted.get(json);
             out.length(start);
             out.raw(json, 0, json.length);
-        } else if (view.longs() == JsonView.Longs.SAFE
+        } else if ((view.longs() == JsonView.Longs.SAFE || view.longs() == JsonView.Longs.SCHEMA_STRINGS)
                 && LargeNumbers.quoted(out.array(), start, out.length()).remaining() > out.length() - start) {
             byte[] json = Arrays.copyOfRange(out.array(), start, out.length());
             out.length(start);

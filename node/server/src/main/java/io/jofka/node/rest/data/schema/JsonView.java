@@ -51,6 +51,8 @@ public record JsonView(
         /** Like {@link #USUAL}, but a number that JavaScript would round is a string if its schema says that it is a number. */
         SAFE,
         NUMBERS,
+        /** Like {@link #STRINGS} for Avro, and like {@link #SAFE} for JSON, so that all these strings can be posted again. */
+        SCHEMA_STRINGS,
         /** Also applies to Avro's decimals, and to those numbers of stored JSON that a double cannot hold. */
         STRINGS
     }
