@@ -63,7 +63,7 @@ final class QueueSync {
             Set<UUID> valid = Sets.intersection(TopicCopy.ids(following), TopicCopy.ids(continued));
             int written = stored.write(
                     context.queues().merge(older, newer, valid, TopicCopy.ids(context.copies(link, _ -> true))));
-            long pauseMs = newer.size() / READ_BYTES_PER_MS + written / WRITTEN_BYTES_PER_MS;
+            long pauseMs = (long) newer.size() / READ_BYTES_PER_MS + written / WRITTEN_BYTES_PER_MS;
             storedTopics = TopicCopy.ids(valid.isEmpty() ? List.of() : following);
             dueNanos = context.platform().clock().nanos() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
             return new Report();

@@ -146,7 +146,7 @@ final class CsvRecords implements FileRecords {
             row.doubtIfRounded(column, notes);
         }
         String read = reader.read(field, cell, table.delimiter() == ',');
-        boolean isEmpty = type == null || type == Columns.Type.OTHER ? row.isNull(column) : read.isEmpty();
+        boolean isEmpty = (type == null || type == Columns.Type.OTHER) ? row.isNull(column) : read.isEmpty();
         return isEmpty && (type == null || isOptional(field)) ? null : read;
     }
 
