@@ -1,5 +1,6 @@
 package io.jofka.tests.schemas;
 
+import static java.util.Objects.requireNonNull;
 import static io.jofka.tests.schemas.TypedTopic.DEADLINE;
 import static io.jofka.tests.schemas.TypedTopic.base64;
 import static io.jofka.tests.schemas.TypedTopic.order;
@@ -165,7 +166,7 @@ class TypedReadersIT {
     void whatJavaScriptReadsAndPostsAgainIsTheSameRecord(String type, long seed) {
         TypedTopic topic = as("admin", "trip-" + type).created(1, "");
         for (String part : List.of("-key", "-value")) {
-            topic.register(topic.name() + part, type, TypedRoundTrip.SCHEMAS.get(type));
+            topic.register(topic.name() + part, type, requireNonNull(TypedRoundTrip.SCHEMAS.get(type)));
         }
         int count = 50;
         topic.produce(TypedRoundTrip.records(new Random(seed), count)).orFail();
