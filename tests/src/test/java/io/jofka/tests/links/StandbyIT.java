@@ -81,19 +81,19 @@ class StandbyIT {
                 .toList();
     }
 
-    private static JsonNode receive(LinkedNode at, int waitMs) {
+    private static JsonNode receive(LinkedNode at, String queue, int waitMs) {
         return at.node
                 .api()
-                .post("/queues/jobs/receive", "{\"maxRecords\":1,\"waitMs\":" + waitMs + "}")
+                .post("/queues/" + queue + "/receive", "{\"maxRecords\":1,\"waitMs\":" + waitMs + "}")
                 .orFail()
                 .json()
                 .path("records");
     }
 
-    private static void acknowledge(LinkedNode at, JsonNode jobs, String action) {
+    private static void acknowledge(LinkedNode at, String queue, JsonNode jobs, String action) {
         String ack = "{\"acks\":[{\"receipt\":\"%s\",\"action\":\"%s\"}]}"
                 .formatted(jobs.at("/0/receipt").asText(), action);
-        at.node.api().post("/queues/jobs/acknowledge", ack).orFail();
+        at.node.api().post("/queues/" + queue + "/acknowledge", ack).orFail();
     }
 
     @Test
@@ -111,9 +111,9 @@ class StandbyIT {
                 .api()
                 .put("/queues/jobs/schedules/yearly", "{\"cron\":\"@yearly\"}")
                 .orFail();
-        acknowledge(main, receive(main, 60_000), "accept");
-        acknowledge(main, receive(main, 60_000), "reject");
-        JsonNode running = receive(main, 60_000);
+        acknowledge(main, "jobs", receive(main, "jobs", 60_000), "accept");
+        acknowledge(main, "jobs", receive(main, "jobs", 60_000), "reject");
+        JsonNode running = receive(main, "jobs", 60_000);
         standby.connect("jobs", main.site);
         main.connect("jobs", standby.site);
         String follow = "link create jobs --topics jobs-* --purpose standby";
@@ -132,31 +132,76 @@ class StandbyIT {
 
         standby.cli("link promote jobs --rehearse").ok();
         assertThat(standby.node.api().get("/queues/jobs/schedules").orFail().text(), not(containsString("yearly")));
-        acknowledge(standby, receive(standby, 60_000), "accept");
+        acknowledge(standby, "jobs", receive(standby, "jobs", 60_000), "accept");
         standby.cli("link reset jobs --topics *").ok();
         awaitState.run();
-        assertThat("a standby delivers nothing", receive(standby, 0).size(), is(0));
+        assertThat("a standby delivers nothing", receive(standby, "jobs", 0).size(), is(0));
 
         standby.cli("link pause jobs").ok();
-        acknowledge(main, running, "accept");
+        acknowledge(main, "jobs", running, "accept");
         standby.cli("link promote jobs --accept-loss").ok();
         assertThat(jobs(standby, 3), contains("done", "dead", "delayed"));
         assertThat(standby.node.api().get("/queues/jobs/schedules").text(), containsString("yearly"));
-        JsonNode repeated = receive(standby, 60_000);
+        JsonNode repeated = receive(standby, "jobs", 60_000);
         assertThat(repeated.at("/0/offset").asInt(), is(3));
-        acknowledge(standby, repeated, "reject");
+        acknowledge(standby, "jobs", repeated, "reject");
         main.site.produce("jobs-in", "lost");
-        acknowledge(main, receive(main, 60_000), "accept");
+        acknowledge(main, "jobs", receive(main, "jobs", 60_000), "accept");
         standby.site.produce("jobs-in", "new");
 
         main.cli(follow + " --adopt --discard").ok();
         main.awaitCopied("jobs", "jobs-in");
-        assertThat("the old queue waits", receive(main, 0).size(), is(0));
+        assertThat("the old queue waits", receive(main, "jobs", 0).size(), is(0));
         main.cli("link promote jobs --within 3m").ok();
         assertThat(jobs(main, 4), contains("done", "dead", "delayed", "dead"));
-        assertThat(receive(main, 60_000).at("/0/value").asText(), is("new"));
+        assertThat(receive(main, "jobs", 60_000).at("/0/value").asText(), is("new"));
         assertThat(main.node.api().get("/queues/jobs").json().path("expired").asInt(), is(0));
         main.cli("link delete jobs").ok();
+    }
+
+    @Test
+    void aFailoverRepeatsAJobWhoseResultWasNotCopied() throws IOException {
+        // the two meanings of this id keep the result from being copied
+        String register = "//subjects/work-out-value/versions?import=true";
+        main.node.api().post(register, "{\"schema\":\"\\\"int\\\"\",\"id\":78}").orFail();
+        standby.node
+                .api()
+                .post(register, "{\"schema\":\"\\\"long\\\"\",\"id\":78}")
+                .orFail();
+        main.site.createTopic("work-in", 1, Map.of());
+        main.site.createTopic("work-out", 1, Map.of());
+        main.cli("queue create work work-in --config share.record.lock.duration.ms=3600000")
+                .ok();
+        main.site.produce("work-in", "job");
+        standby.connect("work", main.site);
+        standby.cli("link create work --topics work-* --purpose standby").ok();
+        standby.awaitCopied("work", "work-in");
+        Await.until(
+                Site.DEADLINE,
+                "the queue is copied",
+                () -> standby.cli("link promote work --accept-loss --dry-run")
+                        .ok()
+                        .contains("copied last: work"));
+
+        JsonNode job = receive(main, "work", 60_000);
+        main.node
+                .api()
+                .post("/topics/work-out/records", "{\"records\":[{\"value\":1,\"valueSchemaId\":78}]}")
+                .orFail();
+        acknowledge(main, "work", job, "accept");
+        // a whole round passes between these two copies
+        for (String topic : List.of("work-a", "work-b")) {
+            main.site.createTopic(topic, 1, Map.of());
+            standby.awaitCopied("work", topic);
+        }
+        standby.cli("link promote work --accept-loss").ok();
+        assertThat(standby.site.read("work-out"), empty());
+        assertThat(receive(standby, "work", 60_000).at("/0/value").asText(), is("job"));
+        standby.cli("link delete work").ok();
+        for (LinkedNode site : List.of(standby, main)) {
+            site.node.api().delete("//subjects/work-out-value").orFail();
+            site.node.api().delete("//subjects/work-out-value?permanent=true").orFail();
+        }
     }
 
     @Test

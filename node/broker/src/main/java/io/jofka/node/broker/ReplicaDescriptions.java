@@ -37,17 +37,22 @@ public interface ReplicaDescriptions {
     /** Where the log of one replica ends, as reported by its node; empty if it does not answer. Never fails. */
     CompletableFuture<Optional<LogEnd>> logEnd(int node, TopicPartition partition);
 
-    /** A partition as its leader sees it; {@code offlineReason} is empty while it serves. */
+    /**
+     * A partition as its leader sees it; {@code offlineReason} is empty while it serves.
+     *
+     * @param compactedOffset the records before it are compacted, and no queue holds them
+     */
     record LeaderDescription(
             PartitionOffsets offsets,
             long sizeBytes,
             String offlineReason,
             List<Follower> followers,
-            long localStartOffset) {
-        /** With an unknown local start. */
+            long localStartOffset,
+            long compactedOffset) {
+        /** With an unknown local start, and nothing compacted. */
         public LeaderDescription(
                 PartitionOffsets offsets, long sizeBytes, String offlineReason, List<Follower> followers) {
-            this(offsets, sizeBytes, offlineReason, followers, -1);
+            this(offsets, sizeBytes, offlineReason, followers, -1, 0);
         }
     }
 

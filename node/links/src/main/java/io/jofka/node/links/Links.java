@@ -16,6 +16,7 @@ import io.jofka.node.links.machine.LinkRules;
 import io.jofka.node.links.machine.LinkedTopics;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.NodeReport;
+import io.jofka.node.links.proto.ProgressRow;
 import io.jofka.node.links.rest.LinksResource;
 import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.links.state.LinkTable;
@@ -163,11 +164,15 @@ public final class Links implements NodeFeature {
             return end;
         }
         long nowMs = platform.clock().wallMs();
-        long settingsMs =
-                LinkRows.completeUntilMs(LinkRows.progress(image, copy.row().getLink()), copy.name());
+        ProgressRow progress = LinkRows.progress(image, copy.row().getLink());
+        long settingsMs = LinkRows.completeUntilMs(progress, copy.name());
         var limit = compactionLimits.getOrDefault(partition, new CompactionLimit(0, end, nowMs));
         compactionLimits.put(partition, limit.after(settingsMs, end, nowMs));
-        return Math.min(end, limit.offset());
+        long bound = Math.min(end, limit.offset());
+        // a queue of the source may hold, or come to hold, any record that the source still has
+        return LinkRows.standbyRow(image, copy.name()).isPresent()
+                ? Math.min(bound, LinkRows.compactedAtSource(progress, partition))
+                : bound;
     }
 
     private NodeReport report() {

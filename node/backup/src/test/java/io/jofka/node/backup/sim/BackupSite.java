@@ -232,7 +232,8 @@ final class BackupSite implements MetadataImages, Network {
                 100L * log(id).batches.size(),
                 "",
                 List.of(),
-                log(id).start);
+                log(id).start,
+                0);
     }
 
     TopicPartition id(String topic) {

@@ -22,6 +22,7 @@ final class ReplicaDescriptionCodec {
             message.setOffsets(ForwardCodec.of(led.offsets()))
                     .setSizeBytes(led.sizeBytes())
                     .setLocalStart(led.localStartOffset())
+                    .setCompacted(led.compactedOffset())
                     .setOfflineReason(led.offlineReason());
             led.followers()
                     .forEach(follower -> message.addFollowers(FollowerEnd.newBuilder()
@@ -41,7 +42,8 @@ final class ReplicaDescriptionCodec {
                         message.getFollowersList().stream()
                                 .map(f -> new Follower(f.getNode(), f.getEnd(), f.getFetchedMsAgo()))
                                 .toList(),
-                        message.getLocalStart()))
+                        message.getLocalStart(),
+                        message.getCompacted()))
                 : Optional.empty();
     }
 

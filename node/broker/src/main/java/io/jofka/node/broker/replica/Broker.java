@@ -145,7 +145,7 @@ public final class Broker {
         LocalFetchService led = new LocalFetchService(partitions, context, metrics, node.memory());
         this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
-        this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
+        this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock, context::heldFrom);
         this.producerIds = new BlockProducerIds(
                 controller.producerIds(),
                 this::minProducerId,

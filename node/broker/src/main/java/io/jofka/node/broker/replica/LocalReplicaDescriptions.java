@@ -16,11 +16,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Describes the partitions on this node. Thread-safe. */
 record LocalReplicaDescriptions(
-        PartitionLookup partitions, LeaderReplicas leaders, FollowerReplicas followers, LogStore store, Clock clock)
+        PartitionLookup partitions,
+        LeaderReplicas leaders,
+        FollowerReplicas followers,
+        LogStore store,
+        Clock clock,
+        ToLongFunction<TopicPartition> heldFrom)
         implements ReplicaDescriptions {
     private static final int ASK_TIMEOUT_MS = 5_000;
 
@@ -153,12 +159,14 @@ record LocalReplicaDescriptions(
         } catch (StorageFailure e) {
             size = 0;
         }
+        long compacted = leader.log().integrity().compactedTo();
         return Optional.of(new LeaderDescription(
                 leader.offsets(),
                 size,
                 why == null ? "" : why.detail(),
                 leader.followers().all(clock.nanos()),
-                Math.max(leader.localStart(), leader.offsets().logStartOffset())));
+                Math.max(leader.localStart(), leader.offsets().logStartOffset()),
+                compacted == 0 ? 0 : Math.min(compacted, heldFrom.applyAsLong(partition))));
     }
 
     @Override

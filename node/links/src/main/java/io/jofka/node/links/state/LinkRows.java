@@ -5,7 +5,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.jofka.node.access.AclRule;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.links.machine.LinkedTopics;
+import io.jofka.node.links.proto.CompactedOffsets;
 import io.jofka.node.links.proto.LinkRow;
 import io.jofka.node.links.proto.LinkedTopicRow;
 import io.jofka.node.links.proto.MovedGroupRow;
@@ -110,6 +112,13 @@ public final class LinkRows {
     /** Until when a copy has all that its source had; 0 if it never had. */
     public static long completeUntilMs(ProgressRow progress, String topic) {
         return progress.getBehindOrDefault(topic, progress.getCompleteUntilMs());
+    }
+
+    /** How far the source of a standby link has compacted a partition; 0 if that is not known. */
+    public static long compactedAtSource(ProgressRow progress, TopicPartition partition) {
+        CompactedOffsets ofTopic =
+                progress.getCompactedOrDefault(partition.topicId().toString(), CompactedOffsets.getDefaultInstance());
+        return partition.partition() < ofTopic.getOffsetsCount() ? ofTopic.getOffsets(partition.partition()) : 0;
     }
 
     /** The keys of the ACLs that a link has added. */

@@ -26,6 +26,8 @@ public interface LinkedQueues {
     /** Returns the newer state in the topics for which it is valid, and the older one in the other copies. */
     ByteString merge(ByteString older, ByteString newer, Set<UUID> valid, Set<UUID> copies);
 
+    List<String> names(ByteString state);
+
     /** Says what would run at both sites after a planned promotion. */
     Report obstacles(ByteString state);
 

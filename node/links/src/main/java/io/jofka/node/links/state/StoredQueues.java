@@ -40,7 +40,7 @@ public record StoredQueues(LinkTable table, String link) {
     }
 
     /** Returns the number of bytes that it has written. */
-    public int write(ByteString state) {
+    public int write(ByteString state, List<String> names) {
         String hash = Hashing.sha256().hashBytes(state.toByteArray()).toString();
         if (LinkRows.queues(table.images().current(), link)
                 .map(QueuesRow::getHash)
@@ -50,7 +50,11 @@ public record StoredQueues(LinkTable table, String link) {
         }
         ByteString packed = compress(state);
         int parts = IntMath.divide(packed.size(), PART_BYTES, RoundingMode.CEILING);
-        QueuesRow next = QueuesRow.newBuilder().setHash(hash).setParts(parts).build();
+        QueuesRow next = QueuesRow.newBuilder()
+                .setHash(hash)
+                .setParts(parts)
+                .addAllNames(names)
+                .build();
         List<String> keys = keys(next);
         for (int i = 0; i < parts; i++) {
             int number = i;

@@ -118,6 +118,9 @@ public final class LinkSync implements AutoCloseable {
             return periodMs;
         }
         Optional<LinkRow> link = LinkRows.link(context.image(), name).filter(_ -> isResponsible());
+        if (link.isEmpty()) {
+            queues.dropWaiting();
+        }
         Report report;
         try {
             report = link.map(row -> context.sources().ask(row, source -> round(row, source)))
@@ -178,7 +181,7 @@ public final class LinkSync implements AutoCloseable {
             storeIfDue();
         }
         if (link.getIsStandby()) {
-            report.add(queues.round(link, admin));
+            report.add(queues.round(link, admin, source));
         }
         // a promotion may have finished the link meanwhile
         LinkRow now = origins.run(link, admin);

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The offsets of the source's groups, and the ends that its topics had just afterwards. Copies that have reached these ends have all that
@@ -33,10 +34,24 @@ record OffsetSnapshot(
 
     /** Empty if a partition of the source does not answer. */
     static Optional<OffsetSnapshot> take(SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+        return take(
+                admin, source, copies, () -> admin.offsets(admin.groups(GroupSync.selection(source.link())), false));
+    }
+
+    /** Without groups: copies that have reached it have all that was written before this call. */
+    static Optional<OffsetSnapshot> ofEnds(SourceAdmin admin, SourceView source, List<TopicCopy> copies) {
+        return take(admin, source, copies, Map::of);
+    }
+
+    private static Optional<OffsetSnapshot> take(
+            SourceAdmin admin,
+            SourceView source,
+            List<TopicCopy> copies,
+            Supplier<Map<String, Map<SourcePartition, SourceAdmin.CommittedOffset>>> readOffsets) {
         LinkContext context = source.context();
         long takenMs = context.wallMs();
         var open = Maps.filterValues(context.offsetsOf(copies), here -> here.lastStableOffset() < here.highWatermark());
-        var offsets = admin.offsets(admin.groups(GroupSync.selection(source.link())), false);
+        var offsets = readOffsets.get();
         // between the two, so that the ends include the markers of all transactions that have committed the offsets
         var committing = admin.committingProducers(open.keySet());
         Predicate<SourcePartition> unrelated = one -> committing.containsKey(one)

@@ -29,7 +29,9 @@ public record OriginSync(LinkContext context) {
         // is created
         var _ = context.platform().images().catchUp(CATCH_UP_MS);
         Answer.Builder answer = Answer.newBuilder();
-        if (question.hasQueues()) {
+        if (question.getCompactedCount() > 0) {
+            return new SourceCompaction(context).answer(question, call.client().access()::mayDo);
+        } else if (question.hasQueues()) {
             try {
                 return answer.setQueues(context.queues()
                                 .answer(question.getQueues(), call.client().access()::mayDo))

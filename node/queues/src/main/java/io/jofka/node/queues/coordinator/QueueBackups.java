@@ -105,6 +105,15 @@ public record QueueBackups(QueueAdmin admin) implements QueueStates {
                             .toList());
         }
         progress.forEach(one -> one.open().forEach(page -> restoreOpen(queue, one.partition(), page)));
+        // the brokers may still know a hold from before these pages
+        admin.queues()
+                .holds()
+                .holdForReopening(
+                        queue,
+                        progress.stream()
+                                .filter(one -> !one.open().isEmpty())
+                                .map(one -> Ids.offset(one.partition(), 0))
+                                .toList());
     }
 
     private void restoreOpen(QueueRef queue, TopicPartition partition, ByteString page) {

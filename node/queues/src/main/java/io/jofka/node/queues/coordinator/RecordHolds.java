@@ -3,6 +3,9 @@ package io.jofka.node.queues.coordinator;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.links.proto.LinkedTopicRow;
+import io.jofka.node.links.proto.QueuesRow;
+import io.jofka.node.links.state.LinkRows;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.machine.Ids;
@@ -17,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -160,6 +164,7 @@ public final class RecordHolds implements AutoCloseable {
                     .max()
                     .orElse(0);
             if (hold == null
+                    || isRehearsed(image, topic)
                     || hold.revision() < since
                     || platform.clock().nanos() - hold.fetchedNanos() > LEASE_NANOS) {
                 return 0;
@@ -168,6 +173,13 @@ public final class RecordHolds implements AutoCloseable {
                     from, Math.min(pending.heldFrom(partition), hold.offsets().getOrDefault(partition, 0L)));
         }
         return from;
+    }
+
+    /** A failover can bring back the jobs that a rehearsal has finished. */
+    private static boolean isRehearsed(ClusterImage image, String topic) {
+        return LinkRows.standbyRow(image, topic)
+                .filter(LinkedTopicRow::getIsRehearsal)
+                .isPresent();
     }
 
     public boolean isHeld(String topic) {
@@ -183,10 +195,24 @@ public final class RecordHolds implements AutoCloseable {
                     .forEach(queue -> queue.topics()
                             .forEach(topic -> byTopic.computeIfAbsent(topic, _ -> new ArrayList<>())
                                     .add(queue)));
+            dropReplaced(image, byTopic);
             last = new Readers(image.index(), byTopic);
             readers = last;
         }
         return last.byTopic();
+    }
+
+    /** A queue whose state a promotion will replace never moves on, so its hold would keep a copy from being compacted. */
+    private static void dropReplaced(ClusterImage image, Map<String, List<QueueRef>> byTopic) {
+        Map<String, Set<String>> byLink = new HashMap<>();
+        byTopic.forEach((topic, queues) -> LinkRows.standbyRow(image, topic)
+                .filter(row -> !row.getIsRehearsal())
+                .map(row -> byLink.computeIfAbsent(
+                        row.getLink(),
+                        link -> Set.copyOf(LinkRows.queues(image, link)
+                                .orElse(QueuesRow.getDefaultInstance())
+                                .getNamesList())))
+                .ifPresent(copied -> queues.removeIf(queue -> copied.contains(queue.name()))));
     }
 
     @Override

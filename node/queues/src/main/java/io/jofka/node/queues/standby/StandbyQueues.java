@@ -159,6 +159,11 @@ public record StandbyQueues(QueueAdmin admin) implements LinkedQueues {
     }
 
     @Override
+    public List<String> names(ByteString state) {
+        return Lists.transform(parse(state).getQueuesList(), SavedQueue::getName);
+    }
+
+    @Override
     public Report obstacles(ByteString state) {
         List<SavedQueue> queues = parse(state).getQueuesList();
         var scheduled = queues.stream()
