@@ -284,12 +284,15 @@ test('a shorter retention and emptying say how many records go', async ({ page, 
   const rewind = (group: string, to: string) =>
     request.patch(`${url()}/api/v1/groups/${group}/offsets`, { data: { to, topics: [shop.orders], allowSkip: true } });
   await expect(await rewind(shop.group, 'earliest')).toBeOK();
-  await expect(await rewind('recent-reader', '-3h')).toBeOK();
+  await expect(await rewind('recent-reader', 'latest')).toBeOK();
   await open(page, `/topics/${shop.orders}/configuration?q=retention`);
   await expect(page.getByRole('row', { name: /^retention\.ms.* 7 days/ })).toBeVisible();
   await button(page, 'Edit retention.ms').click();
   await page.getByLabel('Value', { exact: true }).fill('1');
-  await expect(page.getByText(/Up to 48 of \d+ records will be deleted/)).toBeVisible();
+  // The timestamps are up to two days old, but the records were just written.
+  await expect(page.getByText('No stored record expires now.')).toBeVisible();
+  await page.getByLabel('Value', { exact: true }).fill('0');
+  await expect(page.getByText(/Up to (\d+) of \1 records will be deleted/)).toBeVisible();
   await expect(page.getByText(`Group ${shop.group} has not read`)).toBeVisible();
   await expect(page.getByText('Group recent-reader')).toBeHidden();
   await expect(await request.delete(`${url()}/api/v1/groups/recent-reader`)).toBeOK();

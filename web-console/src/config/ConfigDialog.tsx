@@ -17,7 +17,7 @@ interface ConfigDialogProps {
   /** Values are strings, which keeps all digits. null restores the default. */
   call: (body: { configs: Record<string, string | null> }, dryRun?: true) => Call<Schema['ConfigPage']>;
   /** Shown with a new value that deletes records. */
-  warning?: (value?: string) => ReactNode;
+  warning?: ReactNode;
   close: () => void;
   children?: ReactNode;
 }
@@ -53,7 +53,7 @@ export function ConfigDialog({ entry, source, confirm, call, warning, close, chi
             effect={effect}
             change={value === entry.value ? '' : `From ${shown(entry.value)} to ${shown(value ?? entry.defaultValue)}.`}
           />
-          {deletes(effect) && warning?.(value ?? entry.defaultValue)}
+          {deletes(effect) && warning}
         </>
       )}
     >
@@ -98,9 +98,6 @@ function Plan({ effect, change }: { effect?: Effect; change: string }) {
           Up to {groupDigits(expiredRecords)} of {plural(records, 'record')}
           {topics > 1 && ` in ${plural(topics, 'topic')}`} will be deleted.
         </strong>
-      )}
-      {expiredRecords > 0 && (
-        <span>Only whole segments are deleted, so a record stays until the newest one in its segment expires.</span>
       )}
       {compactedRecords > 0 && (
         <strong>Of {plural(compactedRecords, 'record')}, only the newest for each key will stay.</strong>

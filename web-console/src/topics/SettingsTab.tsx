@@ -65,9 +65,7 @@ export function SettingsTab() {
         <ConfigDialog
           entry={edited}
           source="topic"
-          warning={(value) => (
-            <UnreadNotice topic={topic} retentionMs={edited.name === 'retention.ms' ? Number(value) : undefined} />
-          )}
+          warning={<UnreadNotice topic={topic} />}
           confirm={topic}
           call={(body, dryRun) => (fetch) =>
             api.PATCH('/api/v1/topics/{topic}/configs', { params: { path, query: { dryRun } }, body, fetch })

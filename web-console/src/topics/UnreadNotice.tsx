@@ -1,10 +1,10 @@
 import { AsyncContent } from '../ui/AsyncContent';
-import { duration, plural } from '../ui/numbers';
+import { plural } from '../ui/numbers';
 import { useReaders } from './useReaders';
 import { useTopicFigures } from './useTopics';
 
-/** Names the groups that can miss records if the topic deletes some, or those older than `retentionMs`. */
-export function UnreadNotice({ topic, retentionMs = 0 }: { topic: string; retentionMs?: number }) {
+/** Names the groups that can miss records if the topic deletes some. */
+export function UnreadNotice({ topic }: { topic: string }) {
   const all = useTopicFigures(topic)?.groups;
   return (
     <AsyncContent of={useReaders(topic)}>
@@ -14,18 +14,10 @@ export function UnreadNotice({ topic, retentionMs = 0 }: { topic: string; retent
           <>
             {readers.map(({ group, partitions }) => {
               const records = partitions.reduce((sum, { lagRecords = 0 }) => sum + lagRecords, 0);
-              // An unknown age can be any.
-              const ageMs =
-                1000 *
-                Math.max(
-                  ...partitions.map(({ lagRecords, lagSeconds }) => lagSeconds ?? (lagRecords === 0 ? 0 : Infinity)),
-                );
               return (
-                records > 0 &&
-                ageMs >= retentionMs && (
+                records > 0 && (
                   <div key={group} className="notice leader">
                     Group {group} has not read {plural(records, 'record')} yet, and can miss some.
-                    {Number.isFinite(ageMs) && ` The oldest is ${duration(ageMs)} old.`}
                   </div>
                 )
               );

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -194,31 +195,35 @@ class EverydayActionsIT {
     @Test
     void aDryRunCountsTheRecordsThatAConfigurationDeletes(@TempDir Path folder) {
         hourly("kept", 2, 10);
-        assertThat(effect("/topics/kept", "'retention.ms':'4h'"), is("12 expired, 0 compacted"));
+        assertThat(effect("/topics/kept", "'retention.ms':'4h'"), is("0 expired, 0 compacted"));
         assertThat(effect("/topics/kept", "'retention.ms':'30d'"), is("0 expired, 0 compacted"));
         assertThat(effect("/topics/kept", "'retention.bytes':0"), is("20 expired, 0 compacted"));
         assertThat(
                 effect("/topics/kept", "'retention.ms':30,'cleanup.policy':'compact'"), is("0 expired, 20 compacted"));
         assertThat(
                 new EmbeddedCli(node.rest(), folder)
-                        .run("config set --topic kept retention.ms=1h --dry-run")
+                        .run("config set --topic kept retention.bytes=0 --dry-run")
                         .ok(),
-                is("Up to 18 of 20 records would expire.\n"));
+                is("Up to 20 of 20 records would expire.\n"));
         assertThat(api.get("/topics/kept").json().get("configs").size(), is(0));
     }
 
     @Test
     void theDefaultsOfNodesCountForTopicsWithoutTheirOwnValue() {
-        long oldMs = System.currentTimeMillis() - 100 * HOUR_MS;
         api.createTopic("inherits", 1, Map.of());
         api.createTopic("own", 1, Map.of("retention.ms", "-1"));
-        List.of("inherits", "own").forEach(topic -> produce(topic, 3, _ -> "{'value':1,'timestampMs':" + oldMs + "}"));
-        assertThat(effect("/nodes/default", "'log.retention.ms':'2d'"), is("3 expired, 0 compacted"));
-        produce("own", 1, _ -> "{'value':1,'timestampMs':" + (oldMs - 100 * HOUR_MS) + "}");
-        api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':'2d'}}"))
+        LongSupplier expired = () ->
+                Long.parseLong(effect("/nodes/default", "'log.retention.ms':0").split(" ", -1)[0]);
+        long ofOtherTopics = expired.getAsLong();
+        long futureMs = System.currentTimeMillis() + HOUR_MS / 2;
+        List.of("inherits", "own")
+                .forEach(topic -> produce(topic, 3, _ -> "{'value':1,'timestampMs':" + futureMs + "}"));
+        assertThat(effect("/topics/inherits", "'retention.ms':'10m'"), is("0 expired, 0 compacted"));
+        assertThat(expired.getAsLong() - ofOtherTopics, is(3L));
+        api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':0}}"))
                 .orFail();
         try {
-            assertThat(effect("/topics/own", "'retention.ms':null"), is("4 expired, 0 compacted"));
+            assertThat(effect("/topics/own", "'retention.ms':null"), is("3 expired, 0 compacted"));
         } finally {
             api.patch("/nodes/1/configs", json("{'configs':{'log.retention.ms':null}}"))
                     .orFail();

@@ -5,6 +5,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import io.jofka.node.storage.Retention;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,5 +48,8 @@ public interface OffsetService {
 
         /** The first record at or after this time, in milliseconds since 1970. */
         record AtTime(long timestampMs) implements Query {}
+
+        /** The log start that these limits would leave now, if no queue held the records. */
+        record Retained(Retention limits) implements Query {}
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.Retention;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -31,6 +32,13 @@ public interface RemoteReads {
 
     /** The first record with the largest timestamp from {@code logStart} on. */
     CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log);
+
+    /**
+     * The log start that these limits would leave if they applied only to the objects.
+     *
+     * @param pendingBytes the size of the log after them
+     */
+    CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes);
 
     /** The first offset of each leader epoch that has remote records. */
     CompletableFuture<NavigableMap<Integer, Long>> epochs(RemoteLog log);

@@ -232,6 +232,7 @@ public final class FakeLog implements ProduceService, FetchService, OffsetServic
                     case Query.Earliest earliest -> new TimestampedOffset(0, 17, 3);
                     case Query.Latest latest -> new TimestampedOffset(of(partition).end, 18, 3);
                     case Query.Tiered tiered -> throw new IllegalArgumentException("not tiered");
+                    case Query.Retained _ -> throw new IllegalArgumentException("no retention");
                     case Query.MaxTimestamp max -> new TimestampedOffset(0, 19, 3);
                     case Query.AtTime at -> new TimestampedOffset(at.timestampMs() > 1000 ? -1 : 0, 20, 3);
                 });

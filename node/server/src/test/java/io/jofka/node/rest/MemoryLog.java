@@ -327,6 +327,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
                     case Query.Earliest e -> new TimestampedOffset(log.start, -1, 1);
                     case Query.Latest l -> new TimestampedOffset(log.end, -1, 1);
                     case Query.Tiered tiered -> throw new IllegalArgumentException("not tiered");
+                    case Query.Retained _ -> throw new IllegalArgumentException("no retention");
                     case Query.MaxTimestamp m -> new TimestampedOffset(log.end - 1, 0, 1);
                     case Query.AtTime at -> atTime(log, at.timestampMs());
                 });

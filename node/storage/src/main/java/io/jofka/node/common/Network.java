@@ -49,6 +49,8 @@ public interface Network {
         public static final Call QUORUM = new Call("QUORUM", Lane.CONTROL);
         /** Looks up offsets, deletes records and describes replicas. */
         public static final Call LOOKUP = new Call("LOOKUP", Lane.CONTROL);
+        /** Succeeds if a broker counts retention from the write of a record. Release 0.1.0 counts from its timestamp. */
+        public static final Call AGES_BY_WRITE = new Call("AGES_BY_WRITE", Lane.CONTROL);
         /** Waits until a node has applied a change of the metadata. */
         public static final Call METADATA_APPLIED = new Call("METADATA_APPLIED", Lane.CONTROL);
 

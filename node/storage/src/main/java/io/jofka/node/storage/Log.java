@@ -108,6 +108,9 @@ public interface Log extends AutoCloseable {
      */
     long applyRetention(long nowMs, long highWatermark);
 
+    /** The log start that these limits would leave in place of the log's own. Deletes nothing. */
+    long firstRetained(Retention limits, long nowMs, long highWatermark);
+
     /**
      * Runs one pass of compaction over the closed segments below {@code highWatermark} (with transactions: the last
      * stable offset). Returns the bytes freed, 0 if no pass was due. May run on a thread other than the owner's, one

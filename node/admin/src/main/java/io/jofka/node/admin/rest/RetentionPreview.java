@@ -5,6 +5,7 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
 import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.broker.ReplicaDescriptions.LeaderDescription;
+import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
@@ -12,25 +13,29 @@ import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.EffectiveConfig.Source;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.OffsetGaps;
-import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.server.Platform;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import io.jofka.node.storage.Retention;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records that a change of configurations lets the cluster delete. The counts are upper bounds, since retention
- * deletes whole segments and waits for queues. Used for one request; blocks.
+ * Counts the records that a change of configurations lets the cluster delete. It asks the logs. The counts are upper bounds, since retention
+ * waits for queues. Used for one request; blocks.
  */
 final class RetentionPreview {
+    private static final int ASK_TIMEOUT_MS = 5_000;
+
     private final Platform platform;
     private final ClusterImage image;
     private final Source level;
@@ -38,8 +43,9 @@ final class RetentionPreview {
     /** The node's configurations by name, which apply to topics without their own. */
     private final Map<String, EffectiveConfig> defaults;
 
-    /** Negative limits do not apply. */
-    private record Policy(long retentionMs, long retentionBytes, boolean compacts) {}
+    private final Map<Integer, Boolean> agesByWrite = new ConcurrentHashMap<>();
+
+    private record Policy(Retention limits, boolean compacts) {}
 
     private RetentionPreview(Platform platform, Source level, String node, Map<String, @Nullable Object> patch) {
         this.platform = platform;
@@ -70,10 +76,11 @@ final class RetentionPreview {
         Policy before = policy(topic, List.of());
         Policy after = policy(topic, changes);
         Policy added = new Policy(
-                ifLower(after.retentionMs(), before.retentionMs()),
-                ifLower(after.retentionBytes(), before.retentionBytes()),
+                new Retention(
+                        ifLower(after.limits().maxAgeMs(), before.limits().maxAgeMs()),
+                        ifLower(after.limits().maxBytes(), before.limits().maxBytes())),
                 after.compacts() && !before.compacts());
-        if (added.retentionMs() < 0 && added.retentionBytes() < 0 && !added.compacts()) {
+        if (added.limits().equals(Retention.NONE) && !added.compacts()) {
             return RetentionEffect.NONE;
         }
         List<TopicPartition> partitions = topic.partitions().stream()
@@ -93,7 +100,7 @@ final class RetentionPreview {
     }
 
     private static long ifLower(long after, long before) {
-        return before < 0 || after < before ? after : -1;
+        return after >= 0 && (before < 0 || after < before) ? after : -1;
     }
 
     /** Empty if the partition does not answer. */
@@ -105,31 +112,41 @@ final class RetentionPreview {
         }
         long records = OffsetGaps.used(image, partition, start, end);
         long expired = 0;
-        if (policy.retentionMs() >= 0 && records > 0) {
-            Query oldest = new Query.AtTime(Math.max(0, platform.clock().wallMs() - policy.retentionMs()));
-            if (!(platform.partitions().offsets().find(partition, oldest, Isolation.READ_UNCOMMITTED, -1)
-                    instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset kept))) {
+        if (records > 0 && !policy.limits().equals(Retention.NONE)) {
+            Query query = new Query.Retained(policy.limits());
+            if (hasOldReplica(partition)) {
+                expired = records;
+            } else if (platform.partitions().offsets().find(partition, query, Isolation.READ_UNCOMMITTED, -1)
+                    instanceof Outcome.Ok<TimestampedOffset>(TimestampedOffset kept)) {
+                expired = OffsetGaps.used(image, partition, start, Math.clamp(kept.offset(), start, end));
+            } else {
                 return Optional.empty();
             }
-            expired = kept.offset() < 0 ? records : OffsetGaps.used(image, partition, start, kept.offset());
-        }
-        long bytes = log.sizeBytes()
-                + TierTables.log(image, partition)
-                        .map(remote -> remote.manifest().dataBytes())
-                        .orElse(0L);
-        if (policy.retentionBytes() >= 0 && bytes > policy.retentionBytes()) {
-            expired = Math.max(expired, (long) Math.ceil(records * (1 - (double) policy.retentionBytes() / bytes)));
         }
         return Optional.of(new RetentionEffect(0, records, expired, policy.compacts() ? records : 0, 0));
     }
 
+    /** A replica of release 0.1.0 deletes by timestamps and may lead next, so any record can go. */
+    private boolean hasOldReplica(TopicPartition partition) {
+        return image.partition(partition).map(PartitionImage::replicas).orElse(List.of()).stream()
+                .filter(node -> node != platform.nodeId())
+                .filter(node -> image.node(node).filter(one -> !one.fenced()).isPresent())
+                .anyMatch(node -> !agesByWrite.computeIfAbsent(node, this::askAgesByWrite));
+    }
+
+    private boolean askAgesByWrite(int node) {
+        return platform.net()
+                .call(node, Network.Call.AGES_BY_WRITE, new byte[0], ASK_TIMEOUT_MS)
+                .handle((_, failure) -> failure == null)
+                .join();
+    }
+
     private Policy policy(TopicImage topic, List<ConfigOp> ops) {
         String cleanup = value(topic, "cleanup.policy", ops);
-        boolean deletes = cleanup.contains("delete");
-        return new Policy(
-                deletes ? Long.parseLong(value(topic, "retention.ms", ops)) : -1,
-                deletes ? Long.parseLong(value(topic, "retention.bytes", ops)) : -1,
-                cleanup.contains("compact"));
+        Retention limits = new Retention(
+                Long.parseLong(value(topic, "retention.ms", ops)),
+                Long.parseLong(value(topic, "retention.bytes", ops)));
+        return new Policy(cleanup.contains("delete") ? limits : Retention.NONE, cleanup.contains("compact"));
     }
 
     /** The value of a topic's key after these changes. */

@@ -37,6 +37,7 @@ import io.jofka.node.common.proto.PartitionId;
 import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.UnreadableData;
+import io.jofka.node.storage.Retention;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,7 @@ record ForwardedCallHandler(
         });
         net.serve(Network.Call.FETCH, (from, bytes) -> CompletableFuture.completedFuture(fetch(bytes)));
         net.serve(Network.Call.LOOKUP, (from, bytes) -> lookup(bytes));
+        net.serve(Network.Call.AGES_BY_WRITE, (_, _) -> CompletableFuture.completedFuture(new byte[0]));
     }
 
     private CompletableFuture<byte[]> produce(byte[] bytes, Optional<Transaction> transaction) {
@@ -189,6 +191,9 @@ record ForwardedCallHandler(
             case LATEST -> new Query.Latest();
             case MAX_TIMESTAMP -> new Query.MaxTimestamp();
             case AT_TIME -> new Query.AtTime(find.getAtTime());
+            case RETAINED ->
+                new Query.Retained(new Retention(
+                        find.getRetained().getMaxAgeMs(), find.getRetained().getMaxBytes()));
             case TIERED ->
                 Stream.of(Query.Tiered.values())
                         .filter(one -> one.name().equals(find.getTiered()))

@@ -9,6 +9,7 @@ import io.jofka.node.broker.forward.proto.Find;
 import io.jofka.node.broker.forward.proto.LookupRequest;
 import io.jofka.node.broker.forward.proto.LookupResponse;
 import io.jofka.node.broker.forward.proto.Nothing;
+import io.jofka.node.broker.forward.proto.RetentionLimits;
 import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
@@ -53,6 +54,10 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
             case Query.MaxTimestamp m -> find.setMaxTimestamp(Nothing.getDefaultInstance());
             case Query.AtTime at -> find.setAtTime(at.timestampMs());
             case Query.Tiered tiered -> find.setTiered(tiered.name());
+            case Query.Retained(var limits) ->
+                find.setRetained(RetentionLimits.newBuilder()
+                        .setMaxAgeMs(limits.maxAgeMs())
+                        .setMaxBytes(limits.maxBytes()));
         }
         LookupRequest request =
                 newRequest(partition, currentLeaderEpoch).setFind(find).build();

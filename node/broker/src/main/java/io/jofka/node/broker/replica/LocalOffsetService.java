@@ -12,7 +12,9 @@ import io.jofka.node.metadata.CopyEpochs;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log.EpochEnd;
+import io.jofka.node.storage.Log.SegmentInfo;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import io.jofka.node.storage.Retention;
 import io.jofka.node.storage.StorageFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +52,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             Outcome<TimestampedOffset> outcome = await(find(leader, query, offsets, end));
             boolean dependsOnEnd = switch (query) {
                 case Query.Earliest _, Query.Tiered _ -> false;
-                case Query.Latest _, Query.MaxTimestamp _ -> true;
+                case Query.Latest _, Query.MaxTimestamp _, Query.Retained _ -> true;
                 case Query.AtTime _ ->
                     outcome instanceof Outcome.Ok<TimestampedOffset>(var found) && found.offset() < 0;
             };
@@ -76,6 +78,9 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             case Query.MaxTimestamp _ -> leader.log().maxTimestamp(end).orElse(NONE);
             case Query.AtTime at ->
                 leader.log().findByTimestamp(at.timestampMs(), end).orElse(NONE);
+            case Query.Retained(var limits) ->
+                new TimestampedOffset(
+                        leader.log().firstRetained(limits, context.clock().wallMs(), end), -1, -1);
             case Query.Tiered.EARLIEST_LOCAL ->
                 withEpoch(leader, Math.max(leader.localStart(), offsets.logStartOffset()));
             case Query.Tiered.LATEST_REMOTE ->
@@ -89,6 +94,10 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                         .map(log -> withEpoch(leader, Math.max(log.remoteEnd(), offsets.logStartOffset())))
                         .orElse(NONE);
         };
+        RemoteLog uploaded = leader.remote().filter(RemoteLog::hasRecords).orElse(null);
+        if (uploaded != null && query instanceof Query.Retained(var limits)) {
+            return firstRetained(leader, uploaded, limits, local.offset());
+        }
         RemotePart remote = RemotePart.of(leader, context);
         if (remote == null) {
             return CompletableFuture.completedFuture(local);
@@ -99,8 +108,22 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                         new TimestampedOffset(remote.log().logStart(), -1, remote.epochAtStart()));
             case Query.MaxTimestamp _ -> remote.maxTimestamp(end, local);
             case Query.AtTime at -> remote.findByTimestamp(at.timestampMs(), end, local);
-            case Query.Latest _, Query.Tiered _ -> CompletableFuture.completedFuture(local);
+            case Query.Latest _, Query.Tiered _, Query.Retained _ -> CompletableFuture.completedFuture(local);
         };
+    }
+
+    /** The objects decide, even about records that are also local. The segments count only once all objects have expired. */
+    private CompletableFuture<TimestampedOffset> firstRetained(
+            LeaderReplica leader, RemoteLog uploaded, Retention limits, long local) {
+        // a segment that is partly uploaded counts in full, which can only raise the result
+        long pendingBytes = leader.log().segments().stream()
+                .filter(segment -> segment.endOffset() > uploaded.remoteEnd())
+                .mapToLong(SegmentInfo::sizeBytes)
+                .sum();
+        return context.remoteReads()
+                .firstRetained(uploaded, limits, context.clock().wallMs(), pendingBytes)
+                .thenApply(start ->
+                        new TimestampedOffset(start < uploaded.remoteEnd() ? start : Math.max(start, local), -1, -1));
     }
 
     /** Only lookups that need the object store have to wait, or can fail. */

@@ -5,6 +5,7 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.Retention;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +114,11 @@ record ForgetfulLog(Log log) implements Log {
     @Override
     public long applyRetention(long nowMs, long highWatermark) {
         return log.applyRetention(nowMs, highWatermark);
+    }
+
+    @Override
+    public long firstRetained(Retention limits, long nowMs, long highWatermark) {
+        return log.firstRetained(limits, nowMs, highWatermark);
     }
 
     @Override

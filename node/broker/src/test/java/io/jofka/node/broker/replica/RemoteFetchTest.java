@@ -28,6 +28,7 @@ import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.MemorySlice;
+import io.jofka.node.storage.Retention;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,11 @@ final class RemoteFetchTest {
 
         @Override
         public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
             return new CompletableFuture<>();
         }
 

@@ -22,6 +22,7 @@ import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.sim.SimulatedDisk;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogIntegrity;
+import io.jofka.node.storage.Retention;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -380,6 +381,11 @@ final class TieredReplicasTest {
 
         @Override
         public CompletableFuture<Optional<Log.TimestampedOffset>> maxTimestamp(RemoteLog log) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
             return new CompletableFuture<>();
         }
 

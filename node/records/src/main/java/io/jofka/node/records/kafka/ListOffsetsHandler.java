@@ -124,7 +124,7 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         return switch (query) {
             case Query.Earliest earliest -> NONE;
             case Query.Latest latest -> NONE;
-            case Query.Tiered tiered -> NONE;
+            case Query.Tiered _, Query.Retained _ -> NONE;
             case Query.MaxTimestamp max -> found.timestampMs();
             case Query.AtTime at -> found.timestampMs();
         };

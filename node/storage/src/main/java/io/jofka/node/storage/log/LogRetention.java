@@ -2,6 +2,7 @@ package io.jofka.node.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.Retention;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.util.Arrays;
@@ -32,9 +33,20 @@ final class LogRetention {
                 if (log.damage() != null) {
                     return 0;
                 }
-                int due = countDeletable(nowMs, highWatermark);
+                Retention limits =
+                        config.delete() ? new Retention(config.retentionMs(), config.retentionBytes()) : Retention.NONE;
+                long uploaded = config.remote().map(LogConfig.Remote::endOffset).orElse(Long.MAX_VALUE);
+                int due = countDeletable(log.segments(), limits, nowMs, Math.min(highWatermark, uploaded));
                 return due == 0 ? 0 : delete(due);
             }
+        }
+    }
+
+    long firstRetained(Retention limits, long nowMs, long highWatermark) {
+        synchronized (log) {
+            Segment[] all = log.segments();
+            int due = countDeletable(all, limits, nowMs, highWatermark);
+            return Math.max(log.startOffset(), due == 0 ? 0 : all[due - 1].endOffset());
         }
     }
 
@@ -70,12 +82,8 @@ final class LogRetention {
         return config.remote().map(LogConfig.Remote::startOffset).orElse(-1L);
     }
 
-    private int countDeletable(long nowMs, long highWatermark) {
-        Segment[] all = log.segments();
-        long excess = Segment.totalBytes(all) - config.retentionBytes();
-        long bound = Math.min(
-                highWatermark, config.remote().map(LogConfig.Remote::endOffset).orElse(Long.MAX_VALUE));
-
+    private int countDeletable(Segment[] all, Retention limits, long nowMs, long bound) {
+        long newerBytes = Segment.totalBytes(all);
         int due = 0;
         while (due < all.length) {
             Segment segment = all[due];
@@ -85,14 +93,10 @@ final class LogRetention {
                 break;
             }
             boolean below = extent.endOffset() <= Math.max(log.startOffset(), remoteStart());
-            boolean old = config.delete()
-                    && config.retentionMs() >= 0
-                    && nowMs - writtenMs(all, due, nowMs) > config.retentionMs();
-            boolean large = config.delete() && config.retentionBytes() >= 0 && excess >= extent.sizeBytes();
-            if (!below && !old && !large) {
+            newerBytes -= extent.sizeBytes();
+            if (!below && !limits.isExceeded(nowMs - writtenMs(all, due, nowMs), newerBytes)) {
                 break;
             }
-            excess -= extent.sizeBytes();
             due++;
         }
         return due;

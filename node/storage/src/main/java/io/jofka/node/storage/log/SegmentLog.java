@@ -6,6 +6,7 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.Retention;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -253,6 +254,11 @@ final class SegmentLog implements Log {
     @Override
     public long applyRetention(long nowMs, long highWatermark) {
         return new LogRetention(internals).apply(nowMs, highWatermark);
+    }
+
+    @Override
+    public long firstRetained(Retention limits, long nowMs, long highWatermark) {
+        return new LogRetention(internals).firstRetained(limits, nowMs, highWatermark);
     }
 
     @Override

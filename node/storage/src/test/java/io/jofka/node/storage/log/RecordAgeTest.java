@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.Retention;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -68,6 +69,21 @@ class RecordAgeTest {
         }
         assertThat(retainAfter(1_000), contains("a"));
         assertThat(retainAfter(1), empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {OLD, FUTURE})
+    void aPreviewNamesTheStartThatRetentionLeaves(long timestampMs) {
+        for (int i = 0; i < 5; i++) {
+            LogKit.append(log, 0, timestampMs, "record " + i);
+            kit.clock.advanceMs(3_000);
+        }
+        long nowMs = kit.clock.wallMs();
+        assertThat(log.firstRetained(new Retention(20_000, -1), nowMs, 5), is(0L));
+        assertThat(log.firstRetained(new Retention(5_000, -1), nowMs, 5), is(4L));
+        assertThat(log.firstRetained(new Retention(-1, 1), nowMs, 5), is(4L));
+        assertThat(log.firstRetained(new Retention(RETENTION_MS, -1), nowMs, 5), is(2L));
+        assertThat(retainAfter(0), contains("record 2", "record 3", "record 4"));
     }
 
     @Test

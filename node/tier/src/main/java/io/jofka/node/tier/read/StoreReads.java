@@ -13,6 +13,7 @@ import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.MemorySlice;
+import io.jofka.node.storage.Retention;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
@@ -270,6 +271,25 @@ public final class StoreReads implements RemoteReads {
     @Override
     public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
         return new RemoteTimeSearch(this, blocks, log, 0, true).run();
+    }
+
+    @Override
+    public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
+        return manifest(log).thenApply(manifest -> {
+            long start = log.logStart();
+            long newerBytes = pendingBytes
+                    + manifest.getObjectsList().stream()
+                            .mapToLong(DataObject::getBatchBytes)
+                            .sum();
+            for (DataObject object : manifest.getObjectsList()) {
+                newerBytes -= object.getBatchBytes();
+                if (object.getEndOffset() > start && !limits.isExceeded(nowMs - object.getWrittenMs(), newerBytes)) {
+                    break;
+                }
+                start = Math.max(start, object.getEndOffset());
+            }
+            return start;
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.jofka.node.tier.upload;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.storage.Retention;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import java.util.ArrayList;
@@ -111,9 +112,8 @@ record TierPlan(
         return topic.delete() && exceeds(writtenMs, topic.retentionMs(), newerBytes, topic.retentionBytes());
     }
 
-    /** Negative limits are never exceeded. */
     private boolean exceeds(long writtenMs, long limitMs, long newerBytes, long limitBytes) {
-        return (limitMs >= 0 && nowMs - writtenMs > limitMs) || (limitBytes >= 0 && newerBytes >= limitBytes);
+        return new Retention(limitMs, limitBytes).isExceeded(nowMs - writtenMs, newerBytes);
     }
 
     /** The first pending pieces, which the topic's settings do not hold back. */

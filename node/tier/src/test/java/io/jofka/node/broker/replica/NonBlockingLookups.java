@@ -4,6 +4,7 @@ import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import io.jofka.node.storage.Retention;
 import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -24,6 +25,11 @@ record NonBlockingLookups(RemoteReads reads) implements RemoteReads {
     @Override
     public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
         return now(reads.maxTimestamp(log));
+    }
+
+    @Override
+    public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
+        return now(reads.firstRetained(log, limits, nowMs, pendingBytes));
     }
 
     @Override

@@ -20,8 +20,10 @@ import io.jofka.node.sim.SimulatedContext;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.Retention;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.format.TestObjects;
+import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.store.SimulatedStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -101,6 +103,21 @@ class StoreReadsTest {
         assertThat(
                 finish(reads(MIB).findByTimestamp(log, 77)).join().orElseThrow().offset(), is(77L));
         assertThat(store.calls(), hasSize(3));
+    }
+
+    @Test
+    void theManifestTellsWhichObjectsARetentionKeeps() {
+        upload(4, 2, 100);
+        StoreReads reads = reads(MIB);
+        DataObject last = finish(reads.manifest(log)).join().getObjects(3);
+        long nowMs = last.getWrittenMs() + 1_000;
+        Retention oneObject = new Retention(-1, last.getBatchBytes());
+        assertThat(reads.firstRetained(log, new Retention(nowMs, -1), nowMs, 0).join(), is(0L));
+        assertThat(reads.firstRetained(log, new Retention(999, -1), nowMs, 0).join(), is(8L));
+        assertThat(reads.firstRetained(log, oneObject, nowMs, 0).join(), is(6L));
+        assertThat(
+                reads.firstRetained(log, oneObject, nowMs, last.getBatchBytes()).join(), is(8L));
+        assertThat(store.calls(), hasSize(1));
     }
 
     @Test
