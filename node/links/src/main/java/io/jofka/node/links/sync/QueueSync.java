@@ -77,7 +77,7 @@ final class QueueSync {
             int written = reached(new Reading(state, valid, compacted, ends), following)
                     .map(one -> store(link, one, Sets.intersection(one.valid(), valid)))
                     .orElse(0);
-            long pauseMs = state.size() / READ_BYTES_PER_MS + written / WRITTEN_BYTES_PER_MS;
+            long pauseMs = (long) state.size() / READ_BYTES_PER_MS + written / WRITTEN_BYTES_PER_MS;
             storedTopics = TopicCopy.ids(valid.isEmpty() ? List.of() : following);
             dueNanos = context.platform().clock().nanos() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
             return new Report();
