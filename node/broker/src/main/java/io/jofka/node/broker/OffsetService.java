@@ -2,10 +2,10 @@ package io.jofka.node.broker;
 
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Retention;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
-import io.jofka.node.storage.Retention;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package io.jofka.node.broker;
 
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
-import io.jofka.node.storage.Retention;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.jofka.node.storage;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.Retention;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

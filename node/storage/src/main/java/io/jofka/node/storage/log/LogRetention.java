@@ -1,8 +1,8 @@
 package io.jofka.node.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.Retention;
 import io.jofka.node.storage.LogConfig;
-import io.jofka.node.storage.Retention;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.jofka.node.storage.log;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.Retention;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.LogSlice;
-import io.jofka.node.storage.Retention;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

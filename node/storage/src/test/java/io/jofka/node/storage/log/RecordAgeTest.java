@@ -7,9 +7,9 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.common.DiskFile;
+import io.jofka.node.common.Retention;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
-import io.jofka.node.storage.Retention;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

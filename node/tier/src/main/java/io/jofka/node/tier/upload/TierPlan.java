@@ -1,9 +1,9 @@
 package io.jofka.node.tier.upload;
 
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TopicSettings;
-import io.jofka.node.storage.Retention;
 import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.node.broker.RemoteReads;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
-import io.jofka.node.storage.Retention;
 import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.jofka.node.storage;
+package io.jofka.node.common;
 
 /** The limits beyond which the oldest segments or objects of a log are deleted. A negative one does not apply. */
 public record Retention(long maxAgeMs, long maxBytes) {
