@@ -2,6 +2,7 @@ package io.jofka.node.broker;
 
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Retention;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -47,5 +48,8 @@ public interface OffsetService {
 
         /** The first record at or after this time, in milliseconds since 1970. */
         record AtTime(long timestampMs) implements Query {}
+
+        /** The log start that these limits would leave now, if no queue held the records. */
+        record Retained(Retention limits) implements Query {}
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.node.broker;
 
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.StateSnapshot;
@@ -31,6 +32,13 @@ public interface RemoteReads {
 
     /** The first record with the largest timestamp from {@code logStart} on. */
     CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log);
+
+    /**
+     * The log start that these limits would leave if they applied only to the objects.
+     *
+     * @param pendingBytes the size of the log after them
+     */
+    CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes);
 
     /** The first offset of each leader epoch that has remote records. */
     CompletableFuture<NavigableMap<Integer, Long>> epochs(RemoteLog log);

@@ -1,6 +1,7 @@
 package io.jofka.node.storage;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.Retention;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,9 @@ public interface Log extends AutoCloseable {
      * Deletes whole segments that are past retention or below the log start offset. Returns the bytes freed.
      */
     long applyRetention(long nowMs, long highWatermark);
+
+    /** The log start that these limits would leave in place of the log's own. Deletes nothing. */
+    long firstRetained(Retention limits, long nowMs, long highWatermark);
 
     /**
      * Runs one pass of compaction over the closed segments below {@code highWatermark} (with transactions: the last

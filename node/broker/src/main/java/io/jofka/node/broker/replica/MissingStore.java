@@ -1,6 +1,7 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.node.broker.RemoteReads;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -25,6 +26,11 @@ final class MissingStore implements RemoteReads {
 
     @Override
     public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
+        return failed();
+    }
+
+    @Override
+    public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
         return failed();
     }
 

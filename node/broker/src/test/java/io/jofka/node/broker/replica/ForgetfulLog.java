@@ -1,6 +1,7 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.Retention;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
@@ -113,6 +114,11 @@ record ForgetfulLog(Log log) implements Log {
     @Override
     public long applyRetention(long nowMs, long highWatermark) {
         return log.applyRetention(nowMs, highWatermark);
+    }
+
+    @Override
+    public long firstRetained(Retention limits, long nowMs, long highWatermark) {
+        return log.firstRetained(limits, nowMs, highWatermark);
     }
 
     @Override

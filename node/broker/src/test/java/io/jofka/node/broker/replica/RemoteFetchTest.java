@@ -20,6 +20,7 @@ import io.jofka.node.broker.forward.ClusterServices;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Retention;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
@@ -79,6 +80,11 @@ final class RemoteFetchTest {
 
         @Override
         public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
             return new CompletableFuture<>();
         }
 

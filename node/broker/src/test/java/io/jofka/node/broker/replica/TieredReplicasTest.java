@@ -16,6 +16,7 @@ import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicSettings;
@@ -380,6 +381,11 @@ final class TieredReplicasTest {
 
         @Override
         public CompletableFuture<Optional<Log.TimestampedOffset>> maxTimestamp(RemoteLog log) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
             return new CompletableFuture<>();
         }
 

@@ -1,6 +1,7 @@
 package io.jofka.node.storage.log;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.Retention;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
@@ -253,6 +254,11 @@ final class SegmentLog implements Log {
     @Override
     public long applyRetention(long nowMs, long highWatermark) {
         return new LogRetention(internals).apply(nowMs, highWatermark);
+    }
+
+    @Override
+    public long firstRetained(Retention limits, long nowMs, long highWatermark) {
+        return new LogRetention(internals).firstRetained(limits, nowMs, highWatermark);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.common.MemoryBudget;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -270,6 +271,25 @@ public final class StoreReads implements RemoteReads {
     @Override
     public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
         return new RemoteTimeSearch(this, blocks, log, 0, true).run();
+    }
+
+    @Override
+    public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
+        return manifest(log).thenApply(manifest -> {
+            long start = log.logStart();
+            long newerBytes = pendingBytes
+                    + manifest.getObjectsList().stream()
+                            .mapToLong(DataObject::getBatchBytes)
+                            .sum();
+            for (DataObject object : manifest.getObjectsList()) {
+                newerBytes -= object.getBatchBytes();
+                if (object.getEndOffset() > start && !limits.isExceeded(nowMs - object.getWrittenMs(), newerBytes)) {
+                    break;
+                }
+                start = Math.max(start, object.getEndOffset());
+            }
+            return start;
+        });
     }
 
     @Override

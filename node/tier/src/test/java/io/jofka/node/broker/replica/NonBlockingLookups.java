@@ -1,6 +1,7 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.node.broker.RemoteReads;
+import io.jofka.node.common.Retention;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -24,6 +25,11 @@ record NonBlockingLookups(RemoteReads reads) implements RemoteReads {
     @Override
     public CompletableFuture<Optional<TimestampedOffset>> maxTimestamp(RemoteLog log) {
         return now(reads.maxTimestamp(log));
+    }
+
+    @Override
+    public CompletableFuture<Long> firstRetained(RemoteLog log, Retention limits, long nowMs, long pendingBytes) {
+        return now(reads.firstRetained(log, limits, nowMs, pendingBytes));
     }
 
     @Override
