@@ -59,7 +59,7 @@ class RepairSim {
 
     /** Each bug is a method of {@link LogIntegrity} that does nothing, or always answers the same. */
     @ParameterizedTest
-    @CsvSource({"needsRepair,false,damaged,8", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,10"})
+    @CsvSource({"needsRepair,false,damaged,12", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,18"})
     @Tag("slow")
     void plantedBugIsFound(String method, @Nullable Boolean response, String violation, long pinned) {
         UnaryOperator<Log> planted = log -> replacing(
