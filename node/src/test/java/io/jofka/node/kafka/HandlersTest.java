@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
+import io.jofka.node.groups.message.GroupRequest.ExpireOffsets;
 import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -90,6 +91,8 @@ final class HandlersTest {
         commit("short", 3, 3_600_000);
         commit("unset", 3, -1);
         node.groups.pass(2 * 3_600_000);
+        assertThat("its records still exist", committed("short"), is(5L));
+        var _ = node.groups.ask(new ExpireOffsets(Map.of(), Long.MAX_VALUE), 0).join();
         assertThat(committed("short"), is(-1L));
         assertThat(committed("unset"), is(5L));
     }

@@ -98,8 +98,11 @@ class SharedFailoverIT {
         forEachClient("at the end", FailoverClient::check);
     }
 
+    /** A client that has failed names its roles no more, and its own test reports why. */
     private List<String> sparedRoles() {
-        return roles.stream().filter(role -> !killedRoles.contains(role)).toList();
+        return roles.stream()
+                .filter(role -> failures.isEmpty() && !killedRoles.contains(role))
+                .toList();
     }
 
     private void kill(int node) {

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
  */
 public final class SearchClient extends FailoverClient {
     private static final String RECORDS = "/topics/accounts/records";
+
+    /** A transaction stays open, for which searches would otherwise wait. */
+    private static final String COMMITTED = "isolation=readCommitted&";
+
     private static final int KEYS = 300;
     private static final long SEED = Long.getLong("seed", 1);
 
@@ -51,7 +55,7 @@ public final class SearchClient extends FailoverClient {
 
         /** Returns whether it is at the end. */
         boolean next(Rest node) {
-            Rest.Answer answer = node.get(RECORDS + "?" + query + cursor);
+            Rest.Answer answer = node.get(RECORDS + "?" + COMMITTED + query + cursor);
             if (!answer.served()) {
                 return false;
             }
@@ -132,7 +136,7 @@ public final class SearchClient extends FailoverClient {
     }
 
     private Rest.Answer latest(int key) {
-        return cluster.node(asked).api().get(RECORDS + "/latest?key=k" + key);
+        return cluster.node(asked).api().get(RECORDS + "/latest?" + COMMITTED + "key=k" + key);
     }
 
     /** Replicas compact at different times, so only records that no search matches are ever replaced. */
