@@ -215,6 +215,8 @@ class StreamsIT {
                     client.admin().topics().get("safe-app.state").configs();
             assertThat(configs, hasEntry("durability", "forced"));
             assertThat(configs, not(hasKey("retention.ms")));
+            assertThat(
+                    client.admin().topics().get("safe-app.errors").configs(), hasEntry("retention.ms", "2592000000"));
         }
     }
 

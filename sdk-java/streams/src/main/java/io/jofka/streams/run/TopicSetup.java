@@ -40,6 +40,10 @@ final class TopicSetup {
                     "delete.retention.ms",
                     StateDirectories.MAX_AGE.multipliedBy(2).toMillis()));
 
+    /** Dead letters wait for a fix as long as the dead jobs of a queue do. */
+    private static final Map<String, @Nullable Object> ERRORS =
+            with(LARGE, Map.of("retention.ms", Duration.ofDays(30).toMillis()));
+
     private static final Map<String, @Nullable Object> INTERNAL_CONFIGS = with(
             LARGE,
             Map.of(
@@ -103,7 +107,7 @@ final class TopicSetup {
             partitions.put(own, topic.partitions());
             noteLimits(topic);
         }
-        create(plan.errorTopic(), tasks, LARGE);
+        create(plan.errorTopic(), tasks, ERRORS);
         plan.copartitionings().forEach(this::check);
         return new Layout(tasks, state.id().toString(), Map.copyOf(partitions));
     }
