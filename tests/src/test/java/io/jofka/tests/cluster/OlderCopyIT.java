@@ -70,7 +70,7 @@ class OlderCopyIT {
             assertThat(
                     api.post(MEMBER + "/poll", "{\"cursor\":\"" + cursor + "\"}")
                             .text(),
-                    containsString("FENCED_MEMBER_EPOCH"));
+                    containsString("FENCED_INSTANCE_ID"));
         }
     }
 }

@@ -57,11 +57,11 @@ class RandomVersionsIT {
     }
 
     /** Posts a value, and returns the members of its record as a read prints them. */
-    private static Map<String, String> post(TypedTopic topic, String value, String context) {
+    private static Map<String, String> post(TypedTopic topic, String value, String longs, String context) {
         Rest.Answer stored = topic.produce("{'value':" + value + "}");
         assertThat(context + " " + value + " " + stored.text(), stored.status(), is(200));
         String records = Json.rawMembers(node.api()
-                        .get("/topics/" + topic.name() + "/partitions/0/records?offset=-1&longs=number")
+                        .get("/topics/" + topic.name() + "/partitions/0/records?offset=-1&longs=" + longs)
                         .orFail()
                         .text())
                 .getOrDefault("records", "");
@@ -94,10 +94,11 @@ class RandomVersionsIT {
                     .asText();
             firstMessages.put(
                     id, language.equals("PROTOBUF") ? schema.text().replaceFirst(".*?message (\\w+).*", "\"$1\"") : "");
-            accepted.forEach((value, before) -> meaning(post(topic, value, context), firstMessages)
+            accepted.forEach((value, before) -> meaning(post(topic, value, "number", context), firstMessages)
                     .forEach((field, json) -> assertThat(
                             context + " " + value + " " + field, json, is(before.getOrDefault(field, json)))));
-            accepted.computeIfAbsent(schema.value(), value -> meaning(post(topic, value, context), firstMessages));
+            accepted.computeIfAbsent(
+                    schema.value(), value -> meaning(post(topic, value, "number", context), firstMessages));
             schema.change();
         }
     }
@@ -109,7 +110,7 @@ class RandomVersionsIT {
         EvolvingSchema schema = new EvolvingSchema(language, seed);
         for (int change = 0; change < CHANGES / 2; change++) {
             topic.register(topic.name() + "-value", language, schema.text());
-            Map<String, String> record = post(topic, schema.value(), "-Dseed=" + seed);
+            Map<String, String> record = post(topic, schema.value(), "auto", "-Dseed=" + seed);
             Json.rawMembers(record.getOrDefault("value", "")).forEach((field, json) -> {
                 String text = unquoted(json);
                 for (List<String> filter : List.of(

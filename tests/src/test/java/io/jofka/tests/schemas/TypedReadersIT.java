@@ -1,10 +1,10 @@
 package io.jofka.tests.schemas;
 
-import static java.util.Objects.requireNonNull;
 import static io.jofka.tests.schemas.TypedTopic.DEADLINE;
 import static io.jofka.tests.schemas.TypedTopic.base64;
 import static io.jofka.tests.schemas.TypedTopic.order;
 import static io.jofka.tests.schemas.TypedTopic.text;
+import static java.util.Objects.requireNonNull;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;

@@ -69,7 +69,7 @@ public final class BatchCollector {
 
     /** Adds the record, or reports why it is invalid. */
     public void add(RecordFields record, RecordLocation location, RecordErrors errors) {
-        if (!encoding.apply(record, location, errors) || !target.rules().check(record, nowMs, location, errors)) {
+        if (!encoding.apply(record, location, errors)) {
             return;
         }
         trace.forEach(record::headerIfAbsent);
@@ -77,7 +77,8 @@ public final class BatchCollector {
         if (partition < 0 || !addDueTime(record, location, errors)) {
             return;
         }
-        if (!record.requireValue(location, errors)) {
+        // after the delay, about which clients ask with a dry run of a record that has nothing else
+        if (!target.rules().check(record, nowMs, location, errors) || !record.requireValue(location, errors)) {
             return;
         }
         long time = record.timestampMs < 0 ? nowMs : record.timestampMs;

@@ -76,7 +76,7 @@ public final class RequestEncoding implements AutoCloseable {
                             .getOrDefault(config, "off")
                             .strip()
                             .equals("off")
-                    && !(usesSubjects && hasSubject(context.schemas(), target))) {
+                    && !(usesSubjects && hasSubject(context.schemas(), target, part))) {
                 throw ProblemException.parameter(
                         name, "'" + name + "' needs a typed topic, but " + config + " is off.");
             }
@@ -84,9 +84,9 @@ public final class RequestEncoding implements AutoCloseable {
         return new RequestEncoding(context, context.schemas(), coerce, pins, usesSubjects);
     }
 
-    private static boolean hasSubject(TopicSchemas schemas, TopicTarget target) {
+    private static boolean hasSubject(TopicSchemas schemas, TopicTarget target, RecordPart part) {
         String topic = target.topic().name();
-        return schemas.hasSubject(topic) || (schemas.catchUp() && schemas.hasSubject(topic));
+        return schemas.hasSubject(topic, part) || (schemas.catchUp() && schemas.hasSubject(topic, part));
     }
 
     private RequestEncoding(

@@ -139,9 +139,10 @@ final class Filters implements RecordFilter {
         StoredText stored = new StoredText(wanted);
         storedTexts.add(stored);
         boolean hasDigit = wanted.chars().anyMatch(Character::isDigit);
+        JsonView view = new JsonView(null, format.view().longs());
         return (partition, record) -> {
             try {
-                ByteBuffer decoded = decodeText(RecordPart.VALUE, record, JsonView.PLAIN);
+                ByteBuffer decoded = decodeText(RecordPart.VALUE, record, view);
                 if (decoded == null) {
                     return stored.accepts(partition, record)
                             || (stored.hasEscapes(record)

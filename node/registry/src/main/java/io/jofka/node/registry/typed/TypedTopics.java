@@ -83,10 +83,8 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     }
 
     @Override
-    public boolean hasSubject(String topic) {
-        return isUsed()
-                && (lookup.catalog.latest(topic + "-value").isPresent()
-                        || lookup.catalog.latest(topic + "-key").isPresent());
+    public boolean hasSubject(String topic, RecordPart part) {
+        return isUsed() && lookup.catalog.latest(topic + "-" + part.text()).isPresent();
     }
 
     @Override

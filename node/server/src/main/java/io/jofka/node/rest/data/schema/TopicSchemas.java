@@ -36,6 +36,10 @@ public interface TopicSchemas {
 
     /** Whether the topic has a subject for its keys or values, as far as this node knows. Quick. */
     default boolean hasSubject(String topic) {
+        return hasSubject(topic, RecordPart.VALUE) || hasSubject(topic, RecordPart.KEY);
+    }
+
+    default boolean hasSubject(String topic, RecordPart part) {
         return false;
     }
 
